@@ -75,6 +75,8 @@ def answer_of(view: FieldView, value: Any, documents: Mapping[str, DocumentView]
             shown = [_cells(view, row) for row in value]
         case "attachment":
             shown = [documents[each] for each in value if each in documents]
+        case "number" if view.whole and not view.unit and value < 10_000:  # such as a year
+            return Answered(view.name, view.label, "text", str(int(value)), view.unit)
         case _:
             shown = value
     kind = "choices" if view.type == "choice" else view.type

@@ -31,7 +31,7 @@ from services.cases.search import sweeps as search_sweeps
 from services.cases.staff_cases import sweeps as staff_cases_sweeps
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
-from services.cases.updates.reactions import documents, identity, notify, shielding
+from services.cases.updates.reactions import documents, identity, notify, posting, shielding
 from services.chassis import housekeeping
 from services.chassis.db import misuse
 from services.chassis.transport import expose_features
@@ -98,6 +98,7 @@ class CasesService:
     on_text_withheld = listen(shielding.on_text_withheld)
     on_survey_compared = listen(documents.on_survey_compared)
     on_letter_issued = listen(documents.on_letter_issued)
+    on_letter_posted = listen(posting.on_letter_posted)
     on_decision_unopened = listen(documents.on_decision_unopened)
     on_firm_approved = listen(identity.on_firm_approved)
     on_firm_rejected = listen(identity.on_firm_rejected)

@@ -7,6 +7,8 @@ from services.cases.contract.events.completion import (
     CompletionLetterOrdered,
     CompletionReported,
     DocumentationApproved,
+    DocumentationDelivered,
+    DocumentationReminded,
     DocumentationReturned,
     ItemDelivered,
     NoticeAccepted,
@@ -29,7 +31,7 @@ from services.cases.contract.events.deficiencies import (
 )
 from services.cases.contract.events.dialogue import MessageSent
 from services.cases.contract.events.drafts import DraftExpired
-from services.cases.contract.events.duties import DutyAnswered
+from services.cases.contract.events.duties import DutyAnswered, DutyReminded
 from services.cases.contract.events.endings import (
     CaseClosed,
     CaseClosedUnanswered,
@@ -47,7 +49,7 @@ from services.cases.contract.events.journal import OpinionRecorded
 from services.cases.contract.events.life import (
     CaseAssigned,
     CaseCreated,
-    CaseWithdrawn,
+    RegistrationCorrected,
 )
 from services.cases.contract.events.orders import (
     OrderCancelled,
@@ -61,7 +63,14 @@ from services.cases.contract.events.orders import (
 from services.cases.contract.events.owners import OwnerAnswered, RepairLetterOrdered
 from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
-from services.cases.contract.events.waiting import CaseExtended, CaseLapsed, InterimAnswerGiven
+from services.cases.contract.events.waiting import (
+    CaseExtended,
+    CaseLapsed,
+    InterimAnswerGiven,
+    LapseWarned,
+    LetterReminded,
+    WorkStarted,
+)
 from services.chassis import housekeeping
 from services.chassis.db import misuse
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, sweep
@@ -96,6 +105,7 @@ from services.documents.updates.reactions import cases, identity, notify
     "journal",
     "letters",
     "map_layers",
+    "posting",
     "previews",
     "public_journal",
     "redaction",
@@ -126,7 +136,6 @@ class DocumentsService:
         CaseLapsed,
         CaseReopened,
         CaseRouted,
-        CaseWithdrawn,
         CompletionReported,
         DecisionProposed,
         DocumentationApproved,
@@ -154,7 +163,16 @@ class DocumentsService:
         OrderReopened,
         TimeRequested,
         TimeRequestSettled,
+        # These matter only when staff register them, or when the applicant is a person.
+        DocumentationDelivered,
+        DocumentationReminded,
+        DutyReminded,
+        LapseWarned,
+        LetterReminded,
+        RegistrationCorrected,
+        WorkStarted,
     )
+    on_case_withdrawn = listen(cases.on_case_withdrawn)
     on_files_sent = listen(
         cases.on_files_sent,
         CaseAppealed,

@@ -8,6 +8,7 @@
 # coordinate_system: the EPSG code for surveys (innmåling), by default 25832. 25832, 25833 and 25835 are EUREF89 UTM
 # zones 32, 33 and 35; 5105 to 5130 are the NTM zones.
 # private_forms: the URL of the forms for private individuals.
+# letterhead: the postal address, phone and e-mail that letters carry.
 # centre: the initial map centre, in degrees.
 # training: marks the training utility. It shows the real utility's duty number and has no on-call staff.
 # two_factor: the date from which two-factor login is required, and the utility's explanation.
@@ -16,6 +17,7 @@ utilities:
     name: Fjordby Vann
     short_name: Fjordby Vann
     logo_text: Fjordby Vann
+    letterhead: {postal_address: "Postboks 100\n5001 Fjordby", phone: "+4755500000", email: post@vann.example}
     theme: fjord
     centre: {lat: 60.3925, lon: 5.3245}
     languages: [nb, nn, en]
@@ -41,6 +43,7 @@ utilities:
     name: Vestvik vatn og avløp
     short_name: Vestvik VA
     logo_text: Vestvik VA
+    letterhead: {postal_address: "Rådhusvegen 1\n5350 Vestvik", phone: "+4755500030", email: post@vestvik.example}
     theme: furu
     centre: {lat: 60.3605, lon: 5.0903}
     languages: [nn, nb, en]
@@ -63,6 +66,7 @@ utilities:
     name: Øvingsvann
     short_name: Øvingsvann
     logo_text: Øvingsvann
+    letterhead: {postal_address: "Øvingsveien 1\n5001 Fjordby", phone: "+4755500000", email: post@oving.example}
     theme: lyng
     centre: {lat: 60.3925, lon: 5.3245}
     languages: [nb, nn, en]

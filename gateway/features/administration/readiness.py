@@ -10,6 +10,7 @@ from typing import Literal, get_args
 
 from anyio import to_thread
 
+from gateway.features.administration.own_utility import own_utility
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.platform.state import Gateway
@@ -34,6 +35,7 @@ PointName = Literal[
     "registrars",
     "zones",
     "contacts",
+    "letterhead",
     "on_call",
     "privacy",
     "accessibility",
@@ -92,6 +94,7 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
         "office": _has_office_previews(caller),
         "zones": _has_zones(caller),
         "contacts": _has_contacts(caller),
+        "letterhead": _has_letterhead(caller),
         "on_call": _has_on_call_staff(caller),
         "archive": _is_archiving(caller),
         "opening": _has_opening(caller),
@@ -211,6 +214,11 @@ async def _has_zones(caller: Caller) -> bool | None:
 async def _has_contacts(caller: Caller) -> bool | None:
     found = await or_none(caller.call(ListContacts(utility=caller.utility)))
     return None if found is None else {point.purpose for point in found.items} >= CONTACTS
+
+
+async def _has_letterhead(caller: Caller) -> bool | None:
+    found = await or_none(own_utility(caller))
+    return None if found is None else found.letterhead is not None
 
 
 async def _has_on_call_staff(caller: Caller) -> bool | None:

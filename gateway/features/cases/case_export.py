@@ -73,7 +73,7 @@ def _cells(row: CaseRow, caller: Caller) -> list[str]:
         say(f"status.{row.status}"),
         say(f"waiting_on.{turn}.{row.waiting_on}") if row.waiting_on != "nobody" else "",
         row.place,
-        row.firm.name,
+        row.applicant.name,
         row.firm.orgnr,
         row.zone_name or (say("zones.by_hand") if row.zone == FALLBACK else row.zone or ""),
         row.caseworker.name if row.caseworker else "",

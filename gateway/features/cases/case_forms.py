@@ -19,6 +19,7 @@ from services.cases.contract.operations import (
     endings,
     handling,
     sent_letters,
+    staff_cases,
 )
 from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.contract.types.moves import ConfirmsObjections, Judgement, Move, StaffMove
@@ -169,7 +170,13 @@ def _final_approval(form: PostedForm) -> dict[str, Any]:
 
 def _extension(form: PostedForm) -> dict[str, Any]:
     sure = form.text("sure") == "yes"
-    return {"until": form.text("until") or None, "reason": form.text("reason"), "sure": sure}
+    special = form.text("special_circumstances") == "yes"
+    return {
+        "until": form.text("until") or None,
+        "reason": form.text("reason"),
+        "sure": sure,
+        "special_circumstances": special,
+    }
 
 
 FORMS: dict[str, tuple[type[Move], Read]] = {
@@ -192,6 +199,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _final_approval),
     "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),
     "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),
+    "annuller": (staff_cases.CancelRegistration, _reason),
     "apne-igjen": (endings.ReopenCase, _reason),
     "angre-etterretning": (endings.ReopenNotice, _reason),
     "behandle-klage": (appeals.AdmitAppeal, _reason),

@@ -4,7 +4,7 @@ menu:
     position: 40
     daily: [caseworker, approver, zone_operator, archivist, administrator, auditor]
     occasional: [duty_officer]
-    covers: [/saker, /fordel, /ubesvarte, /fravar]
+    covers: [/saker, /fordel, /ubesvarte, /fravar, /brev-til-post, /klager-uten-vedtak]
     count: cases
     counted_for: [caseworker, approver]
 chapters:

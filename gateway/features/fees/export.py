@@ -42,12 +42,13 @@ def as_csv(lines: Sequence[InvoiceLine]) -> str:
     """Render lines in kroner. Formulas are escaped in text only, so that a credit is a number."""
     content = io.StringIO()
     writer = csv.writer(content, delimiter=";", lineterminator="\r\n")
-    writer.writerow([*TEXTS, *NUMBERS, "kommunenr"])
+    writer.writerow([*TEXTS, *NUMBERS, "kommunenr", "postal_address"])
     for line in lines:
         values = {**line.model_dump(mode="json"), "title": line.title["nb"]}
         texts = [escape_formula(values[name] or "") for name in TEXTS]
         amount, vat, total = map(_kroner, (line.amount_ore, line.vat_ore, line.total_ore))
-        writer.writerow([*texts, amount, line.vat_percent, vat, total, line.kommunenr])
+        address = escape_formula(", ".join(line.postal_address.splitlines()))
+        writer.writerow([*texts, amount, line.vat_percent, vat, total, line.kommunenr, address])
     return BOM + content.getvalue()
 
 

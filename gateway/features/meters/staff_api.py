@@ -25,7 +25,7 @@ router = resource("operator: meters", *WRITES)
 Manager = Annotated[Caller, access_to(ImportMeters)]
 COLUMNS = (
     *("swap_id", "reverses", "case_number", "done_on", "kommunenr", "gnr", "bnr", "fnr", "snr"),
-    *("address", "old_number", "old_reading", "new_number", "new_reading", "size"),
+    *("address", "old_number", "old_reading", "new_number", "new_reading", "size", "kind"),
 )
 
 router.forward("GET", "/operator/meter-exports", GetMeterOverview)
@@ -52,7 +52,10 @@ async def download_meter_export(caller: Manager, number: int) -> Response:
     swaps = await caller.call(validate(GetMeterExport, {"number": number}))
     if not swaps.items:
         raise PageNotFound
-    values = (dict(each) | dict(each.property) for each in swaps.items)
+    values = (
+        dict(each) | dict(each.property) | {"kind": "angret" if each.reverses else "bytte"}
+        for each in swaps.items
+    )
     rows = [list(COLUMNS), *([_cell(each[name]) for name in COLUMNS] for each in values)]
     headers = {"Content-Disposition": f'attachment; filename="malerbytter-{number}.csv"'}
     return Response(BOM + lines(rows), media_type=MEDIA_TYPE, headers=headers)

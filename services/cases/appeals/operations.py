@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.cases.appeals import steps
 from services.cases.appeals.steps import handle_appeal, start_appeal
+from services.cases.case import on_behalf
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.appeals import AppealPrepared
 from services.cases.contract.operations.appeals import (
@@ -27,8 +28,9 @@ def appeal_decision(request: AppealDecision, work: Work) -> CaseView:
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, NothingToAppeal, DocumentNotReady.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     case.ensure_open("appeal")
+    on_behalf.ensure_received_after(case, case.row.decided_at, "received_before_decision")
     documents.mark_submitted(work, request.case_id, request.document_ids)
     start_appeal(case, request.text, request.document_ids)
     return case.view()
@@ -39,7 +41,7 @@ def withdraw_appeal(request: WithdrawAppeal, work: Work) -> CaseView:
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     changes = {"state": "withdrawn", "settled_at": work.now}
     handle_appeal(case, "withdraw_appeal", "withdrawn", request.reason, **changes)
     return case.view()

@@ -16,6 +16,8 @@ from services.cases.contract.events.appeals import AppealHandled, AppealPrepared
 from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.enums import AppealStep
 from services.cases.contract.types.parties import PersonRef
+from services.cases.contract.types.registration import Appellant, Registration
+from services.cases.domain.deadlines import local_day
 from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
 
@@ -35,21 +37,27 @@ def start_appeal(
     `appeal_case` is the separate case, if any. Raises the same errors as `LockedCase.apply`.
     """
     row, work = case.row, case.work
-    status_before = row.status
-    appeal_until = row.decision.appeal_until if row.decision else None
-    late = appeal_until is not None and appeal_until <= work.now
-    case.apply("appeal", facts={"late": late})
+    status_before, received_at = row.status, case.received_at
+    appeal_until = None if row.awaits_notice else row.appeal_until
+    late = appeal_until is not None and appeal_until <= received_at
+    whose: Appellant | None = None
+    if case.registered:
+        whose = "other_party" if appeal_case else "applicant"
+        document_ids = list(dict.fromkeys([*document_ids, *case.registered.document_ids]))
+    is_other = whose == "other_party"
+    case.apply("appeal", facts={"late": late, **({"other_party": True} if is_other else {})})
     if appeal_case is not None:
         row.expected_by = appeal_case.row.expected_by  # the separate case sets the deadline
     row.appeal = AppealView(
         text=text,
         document_ids=list(document_ids),
         by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
-        received_at=work.now,
+        received_at=received_at,
+        registered_for=whose,
         appeal_until=appeal_until,
         state="late" if late else "in_time",
         status_before=status_before,
-        body=case.type.definition.appeal_body,
+        body=case.appeal_body,
         case_id=appeal_case.row.id if appeal_case else None,
         case_number=appeal_case.row.number if appeal_case else None,
     )
@@ -57,17 +65,24 @@ def start_appeal(
         CaseAppealed,
         text=text,
         document_ids=list(document_ids),
-        received_at=work.now,
+        received_at=received_at,
         appeal_until=appeal_until,
         late=late,
+        by_other_party=is_other,
         body=row.appeal.body,
         record=records.of_step(case.last_step, text),
     )
 
 
 def start_appeal_by_case(decided: LockedCase, appeal_case: LockedCase) -> None:
-    """File an appeal submitted as a separate case, using its long-text answers as the grounds."""
-    form = appeal_case.row.form
+    """File an appeal submitted as a separate case, using its long-text answers as the grounds.
+
+    One that staff registered counts from its day of receipt.
+    """
+    form, sent_at = appeal_case.row.form, appeal_case.row.submitted_at
+    if appeal_case.row.is_registered and sent_at:
+        decided.registered = Registration(received_on=local_day(sent_at))
+        appeal_case.note("link_appeal", {"case_id": decided.row.id, "number": decided.row.number})
     texts = [
         str(form[name])
         for name, field in appeal_case.type.fields.items()
@@ -84,7 +99,7 @@ def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
     work = case.work
     case.apply("prepare_appeal")
     decided = _lock_appealed_case(case) or case.row
-    appeal, decision = decided.appeal, decided.decision
+    appeal = decided.appeal
     if appeal is not None:
         written = {"letter": letter, "reason": view, "prepared_at": work.now}
         decided.appeal = appeal.model_copy(update=written)
@@ -100,7 +115,7 @@ def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
         body=appeal.body if appeal else None,
         text=appeal.text if appeal else "",
         received_at=appeal.received_at if appeal else None,
-        decided_at=decision.decided_at if decision else None,
+        decided_at=decided.decided_at,
     )
 
 
@@ -114,15 +129,21 @@ def handle_appeal(
     """
     row = case.row
     restores = action in RESTORING and row.appeal is not None and row.lifecycle != "appeal"
-    case.apply(action, outcome=row.appeal.status_before if restores and row.appeal else "")
+    is_other = case.registered and row.appeal and row.appeal.registered_for == "other_party"
+    case.apply(
+        action,
+        outcome=row.appeal.status_before if restores and row.appeal else "",
+        facts={"other_party": True} if is_other else {},
+    )
     if row.appeal is not None:
         row.appeal = row.appeal.model_copy(update={"reason": reason, **changes})
-    if row.status == "in_progress":
+    sets_aside = action == "overturn_decision" and row.lifecycle != "appeal"
+    if sets_aside:
         case.set_decision_aside()
     body = row.appeal.body if row.appeal else None
     record = records.of_step(case.last_step, reason)
     case.emit(AppealHandled, step=step, reason=reason, body=body, record=record)
-    if row.status == "in_progress":
+    if sets_aside:
         LockedOrder.end_all(case, reason)
     handle_on_appealed_case(case, action, step, reason, **changes)
 
@@ -135,6 +156,8 @@ def handle_on_appealed_case(
     if row is None:
         return
     decided = LockedCase(case.work, row)
+    if action == "withdraw_appeal" and not case.by_firm:
+        decided.registered = Registration(received_on=local_day(case.received_at))
     # A pending separate appeal case normally blocks this action, but here it is the source of the
     # action.
     decided.stored_context = replace(decided.stored_context, appeal_case_open=False)

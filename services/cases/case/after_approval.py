@@ -102,6 +102,8 @@ class AfterApproval:
         terms = self.terms if self.row.work_status in APPROVED else None
         if terms is None or not terms.orders_first or not self.orders_offered:
             return []
+        if self.row.applicant.is_person:  # only firms place orders
+            return []
         shown = self.type.visible(self.row.form)
         needed = [
             kind for kind, answers in terms.orders_first.items() if condition_holds(answers, shown)

@@ -18,20 +18,28 @@ PERIOD = timedelta(weeks=6)
 def find(case: GuardedCase) -> DeemedGrant | None:
     """Return the deadline of a complete, undecided application.
 
-    It is the earliest that the text allows: a minor deficiency letter does not pause it, and an
-    extension counts only if it was sent in time.
+    It is the earliest that the text allows. A minor deficiency letter does not pause it, and an
+    extension counts only in special circumstances and if the applicant was notified in time.
     """
     row, session = case.row, case.work.session
-    section = statutory_types().deemed_grants.get(row.type)
-    if section is None or row.status not in BEING_HANDLED or row.earlier_decisions:
+    rule = statutory_types().deemed_grants.get(row.type)
+    if rule is None or row.status not in BEING_HANDLED or row.earlier_decisions:
         return None
     since = row.complete_at
     if since is None and row.status == "supplemented":  # staff have not yet read the reply
         since = clocks.running_since(session, row)
-    if since is None:
+    if since is None or not rule.applies_to(row.form):
         return None
     at = end_of_day(local_day(since) + PERIOD)
     for extension in clocks.list_extensions(session, row):
-        if since <= extension.at < at:
+        is_in_time = extension.notified_at is not None and extension.notified_at < at
+        if extension.special_circumstances and is_in_time and since <= extension.at:
             at = max(at, extension.until)
-    return DeemedGrant(at=at, section=section, has_passed=at <= case.work.now)
+    return DeemedGrant(at=at, section=rule.section, has_passed=at <= case.work.now)
+
+
+def refresh(case: GuardedCase) -> DeemedGrant | None:
+    """Store the deadline on a locked case for the queue, and return it."""
+    grant = find(case)
+    case.row.deemed_at = grant.at if grant else None
+    return grant

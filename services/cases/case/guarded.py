@@ -14,8 +14,9 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.comparison import requires_renewal
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.completion import WorkTerms
-from services.cases.contract.types.enums import OrderKind
+from services.cases.contract.types.enums import OrderKind, Texts
 from services.cases.contract.types.forms import FieldProblem
+from services.cases.contract.types.registration import Registration
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
@@ -33,6 +34,7 @@ from services.cases.store import (
     letters,
     utility_rules,
 )
+from services.cases.store.identity import STOPPED
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 
@@ -46,6 +48,8 @@ class GuardedCase:
         self._named: dict[str, Case | None] = {}
         self.urgent_order = False
         """Whether the order being placed is urgent, even if the case is not."""
+        self.registered: Registration | None = None
+        """Set while staff register one of the applicant's actions."""
 
     @classmethod
     def load(cls, work: Work, case_id: str) -> Self:
@@ -70,6 +74,8 @@ class GuardedCase:
         context = replace(
             stored,
             status=row.status,
+            on_behalf=self.registered is not None,
+            is_persons=row.applicant.is_person,
             proposed_by=proposed_by.person_id if proposed_by else None,
             may_decide_alone=is_own and self.may_be_decided_alone,
             expected_by=row.expected_by,
@@ -95,7 +101,7 @@ class GuardedCase:
         restrictions = (
             freezes.find_hindrances(work, row, self.actor, self.related)
             if by_firm
-            else FirmRestrictions()
+            else FirmRestrictions(firm_stopped=self._is_firm_stopped())
         )
         return GuardContext(
             actor=self.actor,
@@ -166,6 +172,13 @@ class GuardedCase:
             terms = newest.definition.work if newest else None
         return terms
 
+    @cached_property
+    def appeal_body(self) -> Texts | None:
+        """The body that hears an appeal. It follows the law, and so the type's newest version."""
+        row, work = self.row, self.work
+        newest = case_types.find_newest(work.session, row.utility, row.type, work.now)
+        return (newest or self.type).definition.appeal_body
+
     @property
     def order_kinds(self) -> list[OrderKind]:
         """The orderable kinds of work; only "turn_on" if ended work left the water off."""
@@ -180,19 +193,20 @@ class GuardedCase:
 
     @property
     def can_be_appealed(self) -> bool:
-        """Whether the case has a decision that the actor may appeal now."""
-        return self.row.may_be_appealed and lifecycle.is_open(self.context, "appeal")
+        """Whether the case has a decision that can be appealed now."""
+        as_applicant = replace(self.context, on_behalf=True)
+        return self.row.may_be_appealed and lifecycle.is_open(as_applicant, "appeal")
 
     def find_problems(self) -> list[FieldProblem]:
         """Return the form's missing or incomplete answers and unusable files or references."""
         row, shown = self.row, self.type.visible(self.row.form)
         return [
             *self.type.find_problems(row.form, row.unfinished),
-            *self._reference_problems(shown),
+            *self.find_reference_problems(shown),
             *self._file_problems(self.type.attachments(shown)),
         ]
 
-    def _reference_problems(self, shown: dict[str, Any]) -> Iterator[FieldProblem]:
+    def find_reference_problems(self, shown: dict[str, Any]) -> Iterator[FieldProblem]:
         """Yield a problem for each referenced case that is hidden or has the wrong status."""
         for field in self.type.fields.values():
             if field.type != "case" or field.name not in shown:
@@ -258,10 +272,14 @@ class GuardedCase:
         ]
         history = [*cases.list_history(work.session, row.id), *buffered]
         since = takewhile(lambda step: step.status not in BEING_HANDLED, reversed(history))
-        steps = [(step.action, step.by_audience) for step in since]
-        reported = {("report_start", "contractor"), ("deliver_completion", "contractor")}
+        steps = [(step.action, step.is_applicants) for step in since]
+        reported = {("report_start", True), ("deliver_completion", True)}
         accepting = "accept_notice" if self.work_terms else "close"
         return reported.isdisjoint(steps) and any(action == accepting for action, _by in steps)
+
+    def _is_firm_stopped(self) -> bool:
+        """Return whether staff are registering something for a firm that could not send it."""
+        return bool(self.registered) and self.related.applicant_status in STOPPED
 
     def _has_open_appeal_case(self) -> bool:
         case_id = self.row.appeal.case_id if self.row.appeal else None

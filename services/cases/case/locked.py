@@ -6,10 +6,17 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Self, TypeVar
 
-from services.cases.case import changes, meter_swaps, obligations, records, step_records
+from services.cases.case import (
+    changes,
+    deemed_grant,
+    meter_swaps,
+    obligations,
+    records,
+    step_records,
+)
 from services.cases.case.map_answers import with_map_answers
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
@@ -63,6 +70,13 @@ class LockedCase(VisibleCase):
         """
         return cls(work, cases.lock(work, case_id))
 
+    @property
+    def received_at(self) -> datetime:
+        """When the applicant's action counts as received: now, or late on its day of receipt."""
+        if self.registered is None:
+            return self.work.now
+        return min(self.work.now, end_of_day(self.registered.received_on) - timedelta(seconds=1))
+
     def ensure_open(self, action: str, *, seen: datetime | None = None) -> None:
         """Check that `action` is allowed now, without performing it.
 
@@ -76,10 +90,12 @@ class LockedCase(VisibleCase):
             raise CaseChanged
 
     def ensure_applicant(self) -> None:
-        """Require a user of the applicant firm with write access.
+        """Require a user of the applicant firm with write access, or staff who act for it.
 
         Raises NotYourPart, RoleMissing.
         """
+        if self.registered:
+            return
         standing = access.access_level_of(self.row, self.actor)
         if standing != "applicant":
             raise NotYourPart(standing=standing)
@@ -108,7 +124,7 @@ class LockedCase(VisibleCase):
         Raises ActionNotOpen or the first failing guard's error. The database rejects a status
         change without a history entry. `since` backdates the handling time.
         """
-        context = replace(self.context, actor=actor) if actor else self.context
+        context = replace(self.context, actor=actor, on_behalf=False) if actor else self.context
         before = self.row.status
         transition = lifecycle.choose(context, action, outcome)
         self.refresh_names()
@@ -128,7 +144,7 @@ class LockedCase(VisibleCase):
         )
         self.refresh_names()  # names were frozen if the case had ended
         if self.row.repair is None:  # an order has no handling time or fee
-            self._account_for(transition, before, since or self.work.now)
+            self._account_for(transition, before, since or self.received_at)
         return transition
 
     def _account_for(self, transition: Transition, before: Status, at: datetime) -> None:
@@ -140,7 +156,10 @@ class LockedCase(VisibleCase):
         if (before == "closed") != (self.row.status == "closed"):
             meter_swaps.follow_status(self, before)
         if before in BEING_HANDLED and self.row.status not in BEING_HANDLED:
-            fees.charge_case(self.work, self.row)
+            if transition.action == "cancel_registration":
+                fees.credit_case(self.work, self.row, self.last_step.facts["reason"])
+            else:
+                fees.charge_case(self.work, self.row, at)
         followed = self.row.form.get(self.type.case_field)
         if followed and (before in IN_FORCE) != (self.row.status in IN_FORCE):
             # This case may be a revision of the other's permit.
@@ -222,15 +241,18 @@ class LockedCase(VisibleCase):
         if merged:
             self.emit(FirmReplaced, actor=system, before=before, why="merged")
 
-    def note(self, action: str, facts: dict[str, Any], *, actor: Actor | None = None) -> None:
+    def note(
+        self, action: str, facts: dict[str, Any], *, actor: Actor | None = None
+    ) -> CaseHistory:
         """Add a history entry, shown in the timeline, without a transition."""
-        self._write_history(action, facts, actor or self.actor)
+        return self._write_history(action, facts, actor or self.actor)
 
     def emit(self, event: type[E], *, actor: Actor | None = None, **facts: Any) -> None:
         """Publish a case event with the fields common to all, and record it for the change feed."""
         if self._unpublished:
             facts["steps"] = step_records.of_steps(self.work.session, self._unpublished)
             self._unpublished = ()
+        deemed_grant.refresh(self)
         built = self.event(event, **facts)
         self.work.emit(built, utility=self.row.utility, by=actor or self.actor)
         changes.record(self.work, self.row, built)
@@ -258,6 +280,7 @@ class LockedCase(VisibleCase):
             place=row.place,
             customer="" if row.withheld and row.withheld.client else row.customer,
             addressee=row.addressee,
+            registered=self.registered,
             own_reference=row.own_reference,
             properties=[each.line for each in properties],
             cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
@@ -282,11 +305,11 @@ class LockedCase(VisibleCase):
     def mark_unread_change(self, by: Actor) -> None:
         """Flag the case as changed and unread for the utility if the firm acted, and vice versa.
 
-        The system counts as the utility.
+        The system counts as the utility. What staff register for the applicant is news to both.
         """
-        if by.audience == "contractor":
+        if by.audience == "contractor" or self.registered:
             self.row.utility_news_at = self.work.now
-        else:
+        if by.audience != "contractor":
             self.row.firm_news_at = self.work.now
 
     def set_form(self, form: dict[str, Any], unfinished: dict[str, Any] | None = None) -> None:
@@ -343,8 +366,15 @@ class LockedCase(VisibleCase):
             row.earlier_decisions = [*row.earlier_decisions, row.decision]
         row.decision = row.lapses_at = row.started_at = row.completed_on = row.due_at = None
         row.lapse_warnings, row.accepted_by_rule = 0, None
+        if row.repair:  # back to the advance notice
+            undone = dict.fromkeys(("ordered_at", "repair_by", "appeal_until"))
+            row.repair = row.repair.model_copy(update=undone)
         self.schedule_interim_answer()
         self.update_waiting_on()
+
+    def start_appeal_period(self) -> None:
+        """Record that a decision was just made: a person's period waits for its letter."""
+        self.row.appeal_notice = "" if self.row.applicant.is_person else None
 
     def step_of(self, target: str) -> str:
         """Return the form step that contains the target of a deficiency letter item."""
@@ -358,6 +388,10 @@ class LockedCase(VisibleCase):
         row.version += 1
         row.updated_at = self.work.now
         self.mark_unread_change(by)
+        if self.registered and by.audience == "operator":
+            files = [*facts.get("document_ids", ()), *self.registered.document_ids]
+            day = self.registered.received_on.isoformat()
+            facts = {**facts, "received_on": day, "document_ids": list(dict.fromkeys(files))}
         entry = CaseHistory(
             case_id=row.id,
             sequence=row.moves,
@@ -371,6 +405,7 @@ class LockedCase(VisibleCase):
             facts=facts,
         )
         self.work.append(entry)
-        if action in step_records.ACTIONS and row.received_at:
+        is_letter = action in step_records.REMINDERS and row.applicant.is_person
+        if (action in step_records.ACTIONS or is_letter) and row.received_at:
             self._unpublished += (entry,)
         return entry

@@ -77,8 +77,8 @@ def _swap_of(case: GuardedCase, before: Status) -> MeterSwapView | None:
 
 
 def _done_on(row: Case, before: Status) -> date | None:
-    """Return the day of the work. No firm reports it for an accepted notice that came on paper."""
-    if row.addressee and "fitted_on" in row.form:
+    """Return the day of the work. An accepted notice that came on paper need not report it."""
+    if row.is_registered and row.completed_on is None and "fitted_on" in row.form:
         return date.fromisoformat(row.form["fitted_on"]) if before in APPROVED else None
     return row.completed_on
 

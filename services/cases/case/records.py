@@ -9,12 +9,21 @@ from typing import cast, get_args
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.receipt import format_answer
 from services.cases.contract.types.enums import Texts
-from services.cases.contract.types.records import CaseRecord, RecordSubject, StepSubject
+from services.cases.contract.types.records import (
+    CaseRecord,
+    RecordSubject,
+    ReminderSubject,
+    StepSubject,
+)
 from services.cases.model import CaseHistory, CaseMessage, Duty, LetterItem, Submission
 from services.chassis.i18n import LANGUAGES, show_date, show_number
 
 Row = tuple[Texts, Texts]
-RECORDED_ACTIONS = frozenset(get_args(RecordSubject)) - {"supplement", *get_args(StepSubject)}
+RECORDED_ACTIONS = frozenset(get_args(RecordSubject)) - {
+    "supplement",
+    *get_args(StepSubject),
+    *get_args(ReminderSubject),
+}
 """Lifecycle actions whose history entry is a record. A supplement is built from its submission."""
 COMPLETED_ON: Texts = {"nb": "Ferdig", "nn": "Ferdig", "en": "Completed"}
 
@@ -108,8 +117,10 @@ def of_step(step: CaseHistory, text: str = "", rows: Sequence[Row] = ()) -> Case
     return CaseRecord(
         source=f"step:{step.sequence}",
         subject=cast(RecordSubject, step.action),
-        incoming=step.by_audience in ("contractor", "public"),
+        incoming=step.is_applicants or step.by_audience == "public",
         at=step.at,
+        received_on=facts.get("received_on"),
+        from_other_party=facts.get("other_party", False),
         by="" if step.by_audience == "system" else step.by_name,
         letter=facts.get("letter"),
         text=text or facts.get("reason") or "",

@@ -12,6 +12,12 @@ from services.cases.model import Case
 from services.cases.store import cases, repair_orders
 from services.chassis.db.work import Work
 
+_REASONS = {
+    "close": "Pålegget er oppfylt. Vi har godtatt meldingen {number} om at arbeidet er gjort.",
+    "reopen": "Pålegget gjelder igjen. Meldingen {number} om arbeidet er ikke lenger godtatt.",
+}
+"""What the owner's letter says, in the language of letters to persons."""
+
 
 def close_answered(notice: LockedCase) -> None:
     """Close the order that a closed notice answers, which must be on the same property.
@@ -24,6 +30,7 @@ def close_answered(notice: LockedCase) -> None:
         return
     number, kind = full_number(str(row.form["order_number"])), row.form.get("order_kind")
     there = repair_orders.lock_on(work.session, row.utility, notice.type.properties(row.form))
+    there = [each for each in there if each.work_status != "closed"]
     found = [x for x in there if (x.number == number if number else x.form["order_kind"] == kind)]
     if len(found) == 1:
         _apply(work, found[0], "close", row)
@@ -36,12 +43,17 @@ def reopen_answered(notice: LockedCase) -> None:
     history = cases.list_history(work.session, row.id) if "order_number" in row.form else ()
     for step in (each for each in history if each.action == "close_repair_order"):
         order = cases.lock_for_event(work.session, step.facts["case_id"], row.utility)
-        if order and order.status == "closed" and order.repair and order.repair.closed_by == row.id:
+        if (
+            order
+            and order.work_status == "closed"
+            and order.repair
+            and order.repair.closed_by == row.id
+        ):
             _apply(work, order, "reopen", row)
 
 
 def _apply(work: Work, row: Case, action: str, notice: Case) -> None:
-    order, reason = lock_as_system(work, row), f"{notice.type_title['nb']} {notice.number}"
+    order, reason = lock_as_system(work, row), _REASONS[action].format(number=notice.number)
     closed_by = notice.id if action == "close" else ""
     row.repair = row.repair and row.repair.model_copy(update={"closed_by": closed_by})
     order.apply(action, facts={"reason": reason})

@@ -11,13 +11,14 @@ from sqlalchemy.orm import Session
 from services.cases.case import records
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.enums import Texts
-from services.cases.contract.types.records import CaseRecord, StepSubject
+from services.cases.contract.types.records import CaseRecord, ReminderSubject, StepSubject
 from services.cases.domain.deadlines import local_day
 from services.cases.model import CaseHistory, Opinion, WorkOrder
 from services.cases.store import orders
 from services.chassis.i18n import LANGUAGES, show_date, show_datetime
 
 ACTIONS = frozenset(get_args(StepSubject))
+REMINDERS = frozenset(get_args(ReminderSubject))
 
 
 def of_steps(session: Session, steps: Sequence[CaseHistory]) -> list[CaseRecord]:
@@ -52,6 +53,12 @@ def of_opinion(opinion: Opinion) -> CaseRecord:
         facts=[("unit", _same(opinion.unit_name))],
         rows=[records.row(_same(f"{opinion.question} ({opinion.asked_by.name})"), opinion.answer)],
     )
+
+
+def with_deadline(record: CaseRecord, due_at: datetime | None) -> CaseRecord:
+    """Return the record with a deadline that its history entry does not store."""
+    facts = {"due_at": due_at.isoformat()} if due_at else {}
+    return record.model_copy(update={"facts": list(_facts(facts))})
 
 
 def _of_step(step: CaseHistory, order: WorkOrder | None) -> CaseRecord:

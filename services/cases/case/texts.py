@@ -127,7 +127,7 @@ class TextsForCase:
         return {
             "saksnummer": row.number or "",
             "sakstype": row.type_title[self._language],
-            "foretak": row.firm.name,
+            "foretak": row.applicant.name,
             "eiendom": "; ".join(each.line for each in self._type.properties(row.form))
             or row.place,
             "tiltakshaver": client.name if client else "",

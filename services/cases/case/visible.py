@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -22,6 +23,7 @@ from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.types.absences import AbsenceView
+from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.case import CaseRow, CaseView, MatchedAnswer
 from services.cases.contract.types.decisions import ProposalView
@@ -34,6 +36,7 @@ from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
 from services.cases.domain import lifecycle, time_limits
+from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED, BUILDING, IN_FORCE
@@ -123,13 +126,16 @@ class VisibleCase(GuardedCase):
         if self.by_party:
             listed["own_reference"] = ""
         prepared, newer = self._prepared_letter(), self._newer_version()
-        actions = lifecycle.available_actions(self.context)
+        context = replace(self.context, on_behalf=False)
+        actions = lifecycle.available_actions(context)
         related = self.related
         placed = orders.list_of_case(session, row.id) if related.orders else []
         sent = letters.list_views(session, row.id) if related.letters else []
         if may_be_foreign(row, self.actor):
             sent = [without_corrected_reference(each) for each in sent]
         requests = self._requests() if related.requests else []
+        time_limit = self._time_limit(requests)
+        grant = None if self.by_firm else deemed_grant.find(self)
         return CaseView(
             **listed,
             **after,
@@ -152,7 +158,9 @@ class VisibleCase(GuardedCase):
             client=self.type.client(row.form) or row.addressee,
             owner=row.owner.view(for_firm=self.by_firm) if row.owner else None,
             repair=row.repair,
-            deemed_grant=None if self.by_firm else deemed_grant.find(self),
+            deemed_grant=grant,
+            deemed_at=grant.at if grant else None,
+            awaits_notice=row.awaits_notice,
             deficiencies=sent,
             prepared=prepared,
             proposal=None if self.by_firm else self._proposal(),
@@ -170,7 +178,7 @@ class VisibleCase(GuardedCase):
             completed=row.is_completed,
             completion_letter_at=row.completion_letter_at if row.is_completed else None,
             requests=requests,
-            time_limit=self._time_limit(requests),
+            time_limit=time_limit,
             lapses_at=None if row.status == "closed" else row.lapses_at,
             orders=self._order_views(placed) if placed else [],
             turn_on_missing=Water(placed).lacks_turn_on_order,
@@ -178,6 +186,7 @@ class VisibleCase(GuardedCase):
             duties=self._duties() if related.duties else [],
             order_kinds=self.order_kinds,
             actions=actions,
+            applicant_actions=self._applicant_actions(context, time_limit),
             newer=newer,
             sequence=row.version,
             parties=[applicant, *(self._other_parties() if related.parties else ())],
@@ -210,6 +219,15 @@ class VisibleCase(GuardedCase):
             "acceptance_blocked_by": blocked_by if objections.are_visible_to(self.actor) else [],
         }
 
+    def _applicant_actions(
+        self, context: GuardContext, limit: TimeLimit | None
+    ) -> list[ActionView]:
+        if self.by_firm or not self.actor.has("caseworker", "approver"):
+            return []
+        actions = lifecycle.available_actions(replace(context, on_behalf=True))
+        more_time = [ActionView(name="request_more_time", enabled=True)] if limit else []
+        return [*(each for each in actions if each.name != "order_work"), *more_time]
+
     def _followed(self) -> CaseLink | None:
         followed = self.find_followed_case()
         return CaseLink(case_id=followed.id, number=followed.number) if followed else None
@@ -233,7 +251,7 @@ class VisibleCase(GuardedCase):
 
     def _time_limit(self, requests: Sequence[FirmRequestView]) -> TimeLimit | None:
         row = self.row
-        if access.access_level_of(row, self.actor) != "applicant":
+        if access.access_level_of(row, self.actor) not in {"applicant", "utility"}:
             return None
         limit = time_limits.current(row.status, row.due_at, row.lapses_at)
         return limit if limit and not time_limits.is_already_requested(limit, requests) else None
@@ -329,6 +347,7 @@ def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
         and case.case_class == "notice"
         and not case.has_decision,
         "firm": case.firm,
+        "applicant": case.applicant,
         "place": case.place,
         "customer": case.customer,
         "own_reference": case.own_reference,
@@ -350,6 +369,7 @@ def case_row(case: ListedCase, matched: Sequence[MatchedAnswer] = ()) -> CaseRow
     news_at, seen_at, proposal = case.news_at, case.seen_at, case.proposal
     return CaseRow(
         **shared_fields(case),
+        deemed_at=case.deemed_at,
         zone_name=case.zone_name or "",
         unread=case.unread,
         news=news_at is not None and (seen_at is None or seen_at < news_at),

@@ -63,8 +63,8 @@ manhole_kind:
   - {value: sampling, label: {nb: Prøvetakingskum, nn: Prøvetakingskum, en: Sampling}}
   - {value: other, label: {nb: Annen kum, nn: Annan kum, en: Other}}
 appeal_body:
-  # Appeal bodies: the municipality's appeals board for most cases under municipal regulations, and the county governor
-  # for cases under the pollution regulations.
+  # Appeal bodies: the municipality's appeals board under municipal regulations and chapters 12 and 15 of the pollution
+  # regulations, and the county governor under their chapter 15A (section 41-5).
   - {value: municipal, label: {nb: Kommunens klagenemnd, nn: Klagenemnda i kommunen, en: The municipality's appeals board}}
   - {value: county_governor, label: {nb: Statsforvalteren, nn: Statsforvaltaren, en: The county governor}}
 meter_place:

@@ -60,6 +60,8 @@ def format_answer(
 ) -> str:
     """Format an answer as text. `filenames` maps document ids to the names to show."""
     match field.type:
+        case "number" if field.whole and not field.unit and value < 10_000:
+            text = str(int(value))  # such as a year
         case "number":
             text = f"{show_number(value, language)} {field.unit}".strip()
         case "date":

@@ -4,15 +4,32 @@ from __future__ import annotations
 
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 import yaml
 from pydantic import BaseModel
 
 
+class DeemedGrantRule(BaseModel):
+    """The section under which an application may count as granted, and its exceptions."""
+
+    section: str
+    unless_only: dict[str, list[str]] = {}
+
+    def applies_to(self, form: dict[str, Any]) -> bool:
+        """Return whether no answer exempts the case. An unanswered question exempts nothing."""
+        for name, exempt in self.unless_only.items():
+            answer = form.get(name)
+            if answer and set(answer if isinstance(answer, list) else [answer]) <= set(exempt):
+                return False
+        return True
+
+
 class StatutoryTypes(BaseModel):
     """The content of the file."""
 
-    deemed_grants: dict[str, str]
+    deemed_grants: dict[str, DeemedGrantRule]
+    lapse_from_application: list[str]
     repair_notice: str
 
 

@@ -1,7 +1,15 @@
 # The case types that a rule of law applies to. This file is not part of a case type's version.
 
 # An undecided application counts as granted after six weeks, by this section of forurensningsforskriften.
-deemed_grants: {UTSL: 12-5, PASL-OLJE: 15-5}
-
+# `unless_only` exempts a case in which a question is answered with nothing but the listed choices.
+deemed_grants:
+  UTSL: {section: 12-5}
+  PASL-OLJE:
+    section: 15-5
+    unless_only:
+      business_kind: [parking, scrapyard]  # not listed in section 15-1
+      requirements: [departs]
+# An unused permit lapses counted from the complete application (section 15-5), and not from the decision.
+lapse_from_application: [PASL-OLJE]
 # The plumber's notice that answers a repair order. The order shares its fields and appeal terms.
 repair_notice: PALEGG

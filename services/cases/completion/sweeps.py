@@ -31,7 +31,10 @@ def remind_of_documentation(work: Work) -> int:
             continue
         case, late = lock_as_system(work, row), row.due_at <= work.now
         owed = case.after_approval.checklist().owed
-        case.apply("remind_of_documentation", facts={"late": late, "missing": len(owed)})
+        case.apply(
+            "remind_of_documentation",
+            facts={"late": late, "missing": len(owed), "due_at": row.due_at.isoformat()},
+        )
         row.reminded_at = work.now
         case.emit(DocumentationReminded, late=late, missing=len(owed), due_at=row.due_at)
         handled += 1
@@ -43,7 +46,10 @@ def remind_of_duties(work: Work) -> int:
     rows = due.lock_duties(work.session, work.now)
     for duty, row in rows:
         case, late = lock_as_system(work, row), duty.due_at <= work.now
-        case.apply("remind_of_duty", facts={"label": duty.terms.label, "late": late})
+        case.apply(
+            "remind_of_duty",
+            facts={"label": duty.terms.label, "late": late, "due_at": duty.due_at.isoformat()},
+        )
         duty.remind_at = None if late else duty.due_at
         case.emit(DutyReminded, label=duty.terms.label, late=late, due_at=duty.due_at)
     return len(rows)
@@ -86,8 +92,10 @@ def _warn_of_lapse(work: Work, row: Case, warnings: int) -> None:
     The last warning always leaves two weeks before the lapse, even if it is sent late.
     """
     case = lock_as_system(work, row)
-    case.apply("warn_of_lapse")
     row.lapse_warnings = warnings
     if row.lapses_at is not None and warnings == len(lapse_warnings(row.lapses_at)):
         row.lapses_at = max(row.lapses_at, lapses_after_warning(work.now))
+    case.apply(
+        "warn_of_lapse", facts={"due_at": row.lapses_at.isoformat()} if row.lapses_at else {}
+    )
     case.emit(LapseWarned, lapses_at=row.lapses_at)

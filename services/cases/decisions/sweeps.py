@@ -25,7 +25,7 @@ def warn_of_deemed_grants(work: Work) -> int:
     rows = due.lock_deemed_grants(work.session, start_of_day(local_day(work.now)))
     for row in rows:
         case, row.deemed_checked_at = lock_as_system(work, row), work.now
-        if (grant := deemed_grant.find(case)) is None:
+        if (grant := deemed_grant.refresh(case)) is None:
             continue
         left = (local_day(grant.at) - local_day(work.now)).days
         stage = next((f"{grant.at:%F}:{days}" for days in WARNING_DAYS if left <= days), None)

@@ -134,7 +134,7 @@ def move_due_date(case: LockedCase, due_on: date) -> Letter:
     """Set the open letter's due date, postponed past any freeze window. Raises DateInThePast."""
     session = case.work.session
     letter = letters.get_open(session, case.row.id)
-    letter.asked_due_at = due_at(case, due_on)
+    letter.asked_due_at, letter.posting_delay = due_at(case, due_on), 0
     letter.due_at = freezes.move_out_of_freezes(session, case.row.utility, letter.asked_due_at)
     case.row.due_at = letter.due_at
     return letter

@@ -46,15 +46,17 @@ def _is_reminder_due(letter: Letter, work: Work) -> bool:
 
 
 def _announce_closing(work: Work, letter: Letter, row: Case) -> None:
-    closing = closes_after(work.now)
+    closing = freezes.move_out_of_freezes(work.session, row.utility, closes_after(work.now))
     letter.overdue_told_at = work.now
-    letter.closes_after = freezes.move_out_of_freezes(work.session, row.utility, closing)
+    letter.closes_after = None if row.applicant.is_person else closing  # counted from the posting
     _remind(work, letter, row, "overdue")
 
 
 def _remind(work: Work, letter: Letter, row: Case, when: Literal["before", "overdue"]) -> None:
     case = lock_as_system(work, row)
-    case.apply("remind", facts={"letter": letter.number, "when": when})
+    case.apply(
+        "remind", facts={"letter": letter.number, "when": when, "due_at": letter.due_at.isoformat()}
+    )
     case.emit(
         LetterReminded,
         letter=letter.number,

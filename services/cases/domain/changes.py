@@ -98,6 +98,8 @@ _EVENTS: dict[ChangeType, tuple[type[CaseEvent], ...]] = {
         firms_on_case.NewApplicationNeeded,
         firms_on_case.OwnReferenceChanged,
         life.CaseFollowed,
+        life.PostingRecorded,
+        life.RegistrationCorrected,
         routing.CaseRouted,
         urgent_work.ApplicationOwed,
         waiting.CaseExtended,

@@ -33,6 +33,10 @@ class GuardContext:
     at: datetime
     lifecycle: LifecycleName
     status: Status
+    on_behalf: bool = False
+    """Whether the actor is staff who register one of the applicant's actions."""
+    is_persons: bool = False
+    """Whether the applicant is a person."""
     professions: frozenset[str] = frozenset()
     """Professions that may apply for the case type."""
     qualifications: Sequence[str | Sequence[str]] = ()

@@ -52,6 +52,9 @@ def _role(*roles: str) -> Guard:
     return Guard("role_missing", check)
 
 
+_HANDLES_CASES = _role("caseworker", "approver")
+
+
 def _firm_role(*standings: Standing, roles: Sequence[str] = FIRM_WRITERS) -> Guard:
     """Build a guard that requires one of `roles`, and one of the given relationships to the
     case.
@@ -59,6 +62,8 @@ def _firm_role(*standings: Standing, roles: Sequence[str] = FIRM_WRITERS) -> Gua
     role = _role(*roles)
 
     def check(context: GuardContext) -> Refusal | None:
+        if context.on_behalf:
+            return _HANDLES_CASES.refusal(context)
         if context.standing not in standings:
             return NotYourPart(standing=context.standing)
         return role.refusal(context)
@@ -67,8 +72,14 @@ def _firm_role(*standings: Standing, roles: Sequence[str] = FIRM_WRITERS) -> Gua
 
 
 def _firm_approved(context: GuardContext) -> Refusal | None:
-    approved = context.actor.firm_approved and not context.restrictions.firm_stopped
-    return None if approved else FirmNotApproved()
+    approved = context.actor.firm_approved or context.on_behalf
+    return None if approved and not context.restrictions.firm_stopped else FirmNotApproved()
+
+
+def _is_persons(context: GuardContext) -> Refusal | None:
+    if context.is_persons:
+        return None
+    return ActionNotOpen(action="cancel_registration", status=context.status, reason="has_firm")
 
 
 def _profession_allowed(context: GuardContext) -> Refusal | None:
@@ -270,7 +281,8 @@ GUARDS: dict[str, Guard] = {
     "may_build": _firm_role("applicant", "contribute", roles=FIRM_CORRESPONDENTS),
     "is_caseworker": _role("caseworker"),
     "is_approver": _role("approver"),
-    "handles_cases": _role("caseworker", "approver"),
+    "handles_cases": _HANDLES_CASES,
+    "is_persons": Guard("has_firm", _is_persons),
     "checks_documentation": _role("caseworker", "approver", "zone_operator"),
     "firm_approved": Guard("firm_not_approved", _firm_approved),
     "profession_allowed": Guard("profession_not_allowed", _profession_allowed),

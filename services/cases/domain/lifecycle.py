@@ -11,7 +11,7 @@ from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.guards import first_failing_guard
-from services.cases.domain.transitions.appealing import APPEAL_AS_CASE, APPEAL_ON_CASE
+from services.cases.domain.transitions.appealing import APPEAL_AS_CASE, APPEALABLE, appeal_on_case
 from services.cases.domain.transitions.base import (
     BUILDING,
     DECIDED,
@@ -44,7 +44,7 @@ _ANSWERED: tuple[Transition, ...] = (
     *intake(),
     *DEFICIENCY,
     *DECISION,
-    *APPEAL_ON_CASE,
+    *appeal_on_case(*APPEALABLE),
     *LAPSING,
     *WORKING,
     *DUTIES,
@@ -101,8 +101,26 @@ _ALL_LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
         reassign("in_progress"),
         close("in_progress"),
         replace(reopen("closed"), clock="untouched"),
-        Transition("close", ("in_progress",), "closed", "system", "CaseClosed", optional=True),
-        Transition("reopen", ("closed",), "in_progress", "system", "CaseReopened", optional=True),
+        *appeal_on_case("in_progress", "closed"),
+        reassign("appealed"),
+        Transition(
+            "close",
+            ("in_progress",),
+            "closed",
+            "system",
+            "CaseClosed",
+            optional=True,
+            beside_appeal=True,
+        ),
+        Transition(
+            "reopen",
+            ("closed",),
+            "in_progress",
+            "system",
+            "CaseReopened",
+            optional=True,
+            beside_appeal=True,
+        ),
     ),
 }
 
@@ -181,7 +199,7 @@ def statuses_waiting_on(side: WaitingOn) -> set[Status]:
 
 
 def _transitions_from(context: GuardContext) -> list[Transition]:
-    side = AUDIENCES.get(context.actor.audience)
+    side = "firm" if context.on_behalf else AUDIENCES.get(context.actor.audience)
     return [
         transition
         for transition in _ALL_LIFECYCLES[context.lifecycle]

@@ -35,8 +35,8 @@ def can_be_referred_to(status: Status, wanted: Referable, *, may_be_appealed: bo
     """Return whether a case in this status may be referred to.
 
     A closed case with an appealable decision counts as decided, since its appeal period may still
-    run.
+    run. So does a repair order that has been issued.
     """
-    if wanted == "decided" and status == "closed":
+    if wanted == "decided" and status in ("closed", "in_progress"):
         return may_be_appealed
     return status in REFERABLE[wanted]

@@ -48,6 +48,15 @@ class Withheld(BaseModel):
     def hides_answer(self, field: str, value: Any) -> bool:
         return value in self.answers.get(field, ())
 
+    def with_answers(self, answers: dict[str, Any]) -> Withheld:
+        """Return a copy that also withholds these values, except for the property."""
+        more = {
+            name: [*self.answers.get(name, ()), value]
+            for name, value in answers.items()
+            if name != "properties"
+        }
+        return self.model_copy(update={"answers": self.answers | more})
+
     def hides_text(self, text: str) -> bool:
         """Return whether any line of the text is withheld."""
         return not self.passages.isdisjoint(passages_of(text))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.cases.appeals.steps import start_appeal_by_case
+from services.cases.case import deemed_grant
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.receipt import answers_for_receipt
@@ -17,7 +18,7 @@ from services.chassis.messages import Actor
 def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     """Receive the case as the system: route and number it, and publish the receipt's content."""
     row, work = case.row, case.work
-    followed = _lock_followed_case(case)
+    followed = lock_followed_case(case)
     if followed is None or case.type.property_field:
         zone = zones.route(work.session, row.utility, case.type.properties(row.form))
     else:  # no property field: inherit from the referenced case
@@ -38,12 +39,14 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     case.note("issue_letter", {"letter": "receipt"}, actor=by)  # the documents service renders it
     row.firm_news_at = None  # the automatic receipt is not an unread change
     if followed is not None:
-        _refer(followed, case)
+        refer(followed, case)
+    grant = deemed_grant.find(case)
     case.emit(
         CaseReceived,
         actor=by,
         received_at=row.received_at,
-        expected_by=row.expected_by,
+        expected_by=min(grant.at, row.expected_by or grant.at) if grant else row.expected_by,
+        is_appeal=row.lifecycle == "appeal",
         zone=case.zone_contact,
         **answers_for_receipt(case.type, row.form, filenames),
         client=case.type.client(row.form),
@@ -51,7 +54,7 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     )
 
 
-def _lock_followed_case(case: LockedCase) -> LockedCase | None:
+def lock_followed_case(case: LockedCase) -> LockedCase | None:
     """Lock the case that this case's form refers to; return None if there is none."""
     followed = case.find_followed_case()
     if followed is None:
@@ -60,7 +63,7 @@ def _lock_followed_case(case: LockedCase) -> LockedCase | None:
     return LockedCase(case.work, followed)
 
 
-def _refer(followed: LockedCase, case: LockedCase) -> None:
+def refer(followed: LockedCase, case: LockedCase) -> None:
     """Record the new case in the timeline of the case that it refers to, and start an appeal there
     or publish `CaseFollowed`.
     """

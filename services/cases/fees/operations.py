@@ -156,6 +156,7 @@ def _line(line: FeeLine, credit_id: str | None) -> InvoiceLine:
         order_number=line.order_number,
         firm_name=line.firm_name,
         firm_orgnr=line.firm_orgnr,
+        postal_address=line.postal_address,
         client=line.client,
         property=line.place,
         kommunenr=line.kommunenr,

@@ -88,6 +88,8 @@ def _submissions(case: LockedCase) -> Iterator[CaseRecord]:
     session, case_id = case.work.session, case.row.id
     items = store.list_items(session, case_id)
     for sent in submissions.list_versions(session, case_id):
+        if sent.corrects:  # its history entry is the record
+            continue
         if sent.version == 1:
             found = documents.find(session, case_id, case.type.attachments(sent.form))
             files = {document_id: each.filename for document_id, each in found.items()}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Any
+from typing import Any, get_args
 
 from sqlalchemy import Computed, ForeignKeyConstraint, Text, UniqueConstraint, select
 from sqlalchemy.dialects.postgresql import JSONB, TSVECTOR
@@ -13,10 +13,23 @@ from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
-from services.cases.contract.types.enums import CaseClass, IntakeChannel, Status, Texts, WaitingOn
+from services.cases.contract.types.enums import (
+    CaseClass,
+    IntakeChannel,
+    StaffChannel,
+    Status,
+    Texts,
+    WaitingOn,
+)
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.owners import RepairOrder
-from services.cases.contract.types.parties import ClientView, FirmRef, PartyRight, PersonRef
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    ClientView,
+    FirmRef,
+    PartyRight,
+    PersonRef,
+)
 from services.cases.domain.owner import Owner
 from services.cases.domain.transitions.base import LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
@@ -126,9 +139,16 @@ class Case(Base):
     """The draft's origin: the copied or referenced case, and the answers that were dropped."""
     channel: Mapped[IntakeChannel | None] = mapped_column(Text)
     addressee: Mapped[ClientView | None] = mapped_column(Json(ClientView))
-    """Who gets the letters of a case that staff started, until a firm is attached."""
+    """The applicant of a case that staff started, until a firm is attached. See `applicant`."""
+    appeal_notice: Mapped[str | None]
+    """The posted letter from which the appeal period runs; empty while it waits to be sent.
+
+    None if the decision was notified in the portal.
+    """
     owner: Mapped[Owner | None] = mapped_column(Json(Owner))
     repair: Mapped[RepairOrder | None] = mapped_column(Json(RepairOrder))
+    deemed_at: Mapped[datetime | None]
+    """When the application may count as granted. Derived, and stored for the queue."""
     deemed_checked_at: Mapped[datetime | None]
     deemed_warning: Mapped[str | None]
     """Identifies the latest warning that the application may count as granted."""
@@ -259,6 +279,20 @@ class Case(Base):
         self.current_firm = firm
 
     @property
+    def applicant(self) -> ApplicantView:
+        return ApplicantView.of(self.firm, self.addressee)
+
+    @property
+    def begun_at(self) -> datetime:
+        """When the draft was created, or the earlier day on which a registered case came."""
+        return min(self.created_at, self.submitted_at or self.created_at)
+
+    @property
+    def is_registered(self) -> bool:
+        """Whether staff registered the application, even if a firm has been attached since."""
+        return self.channel in get_args(StaffChannel)
+
+    @property
     def contact(self) -> PersonRef | None:
         """The firm's contact person; None after a transfer, until a member of the new firm takes
         the role.
@@ -311,7 +345,25 @@ class Case(Base):
     @property
     def may_be_appealed(self) -> bool:
         """Whether the case has an appealable decision, regardless of the appeal deadline."""
-        return self.decision is not None and self.decision.appeal_until is not None
+        return self.appeal_until is not None
+
+    @property
+    def decided_at(self) -> datetime | None:
+        """When the decision was made, or the repair order issued."""
+        if self.decision:
+            return self.decision.decided_at
+        return self.repair.ordered_at if self.repair else None
+
+    @property
+    def appeal_until(self) -> datetime | None:
+        """The applicant's deadline for an appeal against the decision or the repair order."""
+        decided = self.decision or self.repair
+        return decided.appeal_until if decided else None
+
+    @property
+    def awaits_notice(self) -> bool:
+        """Whether the decision has yet to be posted, so that its appeal period has not begun."""
+        return self.may_be_appealed and self.appeal_notice == ""
 
 
 def withheld_of(case_id: Mapped[str]) -> Mapped[Withheld | None]:

@@ -6,6 +6,8 @@ from sqlalchemy import Index, text
 
 NOT_DUE = "9999-12-31 00:00:00+00"
 """Sentinel timestamp that sorts cases without a deadline last."""
+QUEUE_DUE = "LEAST(due_order, deemed_at)"
+"""SQL for the deadline by which the staff's lists are sorted."""
 SUBMITTED = text("submitted_at IS NOT NULL")
 """SQL condition for submitted cases, the only cases that the utility sees."""
 UNFINISHED = text(
@@ -63,6 +65,8 @@ its last change (decision 43).
 METER_FIELDS = ("old_meter_number", "new_meter_number")
 """The form fields that are indexed by `meter_key`, an SQL function that normalises the number."""
 OPEN_REPAIR = text("lifecycle = 'repair' AND status <> 'closed'")
+PAPER_APPEAL = text("lifecycle = 'appeal' AND channel IN ('paper', 'email', 'in_person')")
+
 INDEXES = (
     *(
         Index(
@@ -98,7 +102,7 @@ INDEXES = (
         Index(f"ix_case_queue_{name}", "utility", column, "id", postgresql_where=SUBMITTED)
         for name, column in (
             ("updated", "updated_at"),
-            ("due", "due_order"),
+            ("deadline", text(QUEUE_DUE)),
             ("sent", "sent_order"),
         )
     ),
@@ -107,8 +111,8 @@ INDEXES = (
         for name, columns in (
             ("status", ("status", "updated_at")),
             ("type", ("type", "updated_at")),
-            ("mine", ("caseworker_id", "due_order")),
-            ("ball", ("ball", "due_order")),
+            ("mine_deadline", ("caseworker_id", text(QUEUE_DUE))),
+            ("turn_deadline", ("ball", text(QUEUE_DUE))),
             ("turn", ("ball", "updated_at")),
         )
     ),
@@ -122,16 +126,16 @@ INDEXES = (
     Index("ix_case_contact", "contact_id"),
     Index("ix_case_caseworker", "caseworker_id"),
     Index(
-        "ix_case_queue_free",
+        "ix_case_queue_free_deadline",
         "utility",
-        "due_order",
+        text(QUEUE_DUE),
         "id",
         postgresql_where=text("submitted_at IS NOT NULL AND caseworker_id IS NULL"),
     ),
     Index(
-        "ix_case_queue_urgent",
+        "ix_case_queue_urgent_deadline",
         "utility",
-        "due_order",
+        text(QUEUE_DUE),
         "id",
         postgresql_where=text("submitted_at IS NOT NULL AND urgent"),
     ),
@@ -166,6 +170,8 @@ INDEXES = (
     ),
     Index("ix_case_owing", "due_at", postgresql_where=OWING),
     Index("ix_case_open_repairs", "utility", postgresql_where=OPEN_REPAIR),
+    Index("ix_case_deemed_grants", "utility", postgresql_where=text("deemed_at IS NOT NULL")),
+    Index("ix_case_paper_appeals", "utility", postgresql_where=PAPER_APPEAL),
     Index("ix_case_without_firm", "utility", "firm_orgnr", postgresql_where=text("firm_id = ''")),
     Index("ix_case_found", text(f"found_by({', '.join(FOUND_BY)})"), postgresql_using="gin"),
     Index(

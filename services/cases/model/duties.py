@@ -48,6 +48,7 @@ class Duty(Base):
             duty_id=self.id,
             case=CaseLink(case_id=case.id, number=case.number),
             firm=case.firm,
+            applicant=case.applicant,
             place=case.place,
             code=terms.code,
             label=terms.label,

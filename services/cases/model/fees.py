@@ -57,6 +57,7 @@ class FeeLine(Base):
     order_number: Mapped[str]
     firm_name: Mapped[str]
     firm_orgnr: Mapped[str]
+    postal_address: Mapped[str] = mapped_column(server_default="")
     client: Mapped[str]
     place: Mapped[str]
     kommunenr: Mapped[str] = mapped_column(server_default="")

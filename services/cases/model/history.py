@@ -34,6 +34,11 @@ class CaseHistory(Base):
     """Whether the entry's facts are for staff only; firms see just its `label`."""
     facts: Mapped[dict[str, Any]]
 
+    @property
+    def is_applicants(self) -> bool:
+        """Whether a firm took the action, or staff registered it on the applicant's behalf."""
+        return self.by_audience == "contractor" or "received_on" in self.facts
+
     def view(self, *, for_firm: bool) -> TimelineEntry:
         """Convert to a timeline entry, hiding internal facts from firms.
 
@@ -77,5 +82,8 @@ class CaseExtension(Base):
     """Days added: calendar or working days, according to the case type's deadline rule."""
     until: Mapped[datetime]
     reason: Mapped[str]
+    special_circumstances: Mapped[bool] = mapped_column(server_default="false")
+    notified_at: Mapped[datetime | None]
+    """When the applicant was notified; None while the letter waits to be posted."""
     by_id: Mapped[str]
     by_name: Mapped[str]

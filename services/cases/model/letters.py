@@ -41,6 +41,10 @@ class Letter(Base):
     """When the case may be closed as unanswered, as announced to the firm."""
     document_ids: Mapped[list[Any]] = mapped_column(default=list)
     """The files that the utility enclosed."""
+    unposted: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether the letter's latest version is for a person and has yet to be sent."""
+    posting_delay: Mapped[int] = mapped_column(default=0, server_default="0")
+    """The days that were added to the deadline because the letter was sent after its date."""
 
     @property
     def closing_announced_for(self) -> datetime | None:
@@ -135,3 +139,5 @@ class Submission(Base):
     form: Mapped[dict[str, Any]]
     beside: Mapped[list[Any]]
     """Ids of submitted files that belong to no form field."""
+    corrects: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether this version is staff's correction of how they registered the application."""

@@ -53,5 +53,6 @@ def _decision(case: GuardedCase) -> OwnerDecision | None:
         conditions=decision.all_conditions if decision else [],
         legal_basis=made.legal_basis,
         appeal_until=made.appeal_until,
-        appeal_body=case.type.definition.appeal_body,
+        appeal_weeks=case.type.definition.appeal_weeks,
+        appeal_body=case.appeal_body,
     )

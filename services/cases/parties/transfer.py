@@ -68,7 +68,10 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
     """
     case.refresh_names()
     row, work, previous, contact = case.row, case.work, case.row.firm, case.row.contact
-    case.note("transfer", {"from": previous.name, "to": firm.name, **facts})
+    if row.applicant.is_person:
+        case.note("attach_firm", {"to": firm.name, **facts})
+    else:
+        case.note("transfer", {"from": previous.name, "to": firm.name, **facts})
     reader = Actor(
         audience="contractor",
         firm_id=row.firm_id,

@@ -78,7 +78,7 @@ def former_case_of(snapshot: CaseView) -> PropertyCase:
 
 
 def _same_in_both(case: Case | CaseView) -> dict[str, Any]:
-    names = ("number", "type", "type_title", "title", "status", "firm")
+    names = ("number", "type", "type_title", "title", "status", "firm", "applicant")
     times = ("created_at", "submitted_at", "started_at")
     decided_at = case.decision.decided_at if case.decision else None
     return {"decided_at": decided_at, **{name: getattr(case, name) for name in (*names, *times)}}

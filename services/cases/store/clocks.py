@@ -5,11 +5,12 @@ utility, not as days left.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import datetime
 
 from sqlalchemy import bindparam, select
 from sqlalchemy.orm import Session
 
+from services.cases.contract.operations.endings import ExtendCase
 from services.cases.domain.deadlines import (
     DeadlineRule,
     Extension,
@@ -46,6 +47,7 @@ def advance(session: Session, case: Case, rule: DeadlineRule, clock: Clock, at: 
     """
     intervals = _intervals(session, case) if case.received_at else []
     if intervals:
+        at = max(at, intervals[-1].since)  # registered late, and received before the last step
         intervals[-1].until = at
         intervals[-1].resets = intervals[-1].resets or clock == "start"
     interval = ClockInterval(
@@ -62,11 +64,11 @@ def advance(session: Session, case: Case, rule: DeadlineRule, clock: Clock, at: 
     case.expected_by = expected_by(turns, rule, extensions)
 
 
-def extend(work: Work, case: Case, rule: DeadlineRule, until: date, reason: str) -> datetime | None:
-    """Extend the utility's deadline to `until`; return the new deadline, or None if no later."""
+def extend(work: Work, case: Case, rule: DeadlineRule, request: ExtendCase) -> datetime | None:
+    """Extend the utility's deadline; return the new deadline, or None if no later."""
     session = work.session
     turns, before = _as_turns(_intervals(session, case)), _extensions(session, case)
-    added = added_until(turns, rule, before, until)
+    added = added_until(turns, rule, before, request.until)
     if added is None:
         return None
     ends = expected_by(turns, rule, [*before, Extension(work.now, added)])
@@ -77,7 +79,9 @@ def extend(work: Work, case: Case, rule: DeadlineRule, until: date, reason: str)
             at=work.now,
             added=added,
             until=ends,
-            reason=reason,
+            reason=request.reason,
+            special_circumstances=request.special_circumstances,
+            notified_at=None if case.applicant.is_person else work.now,
             by_id=work.actor.user_id,
             by_name=work.actor.name,
         )
@@ -93,6 +97,13 @@ def undo_reset(session: Session, case: Case) -> None:
     intervals = _intervals(session, case)
     if intervals:
         intervals[-1].resets = False
+
+
+def move_pause(session: Session, case: Case, at: datetime) -> None:
+    """Let the current wait for the applicant begin at `at`, when its letter was posted."""
+    *earlier, pause = _intervals(session, case)
+    if earlier and pause.owner == "firm":
+        earlier[-1].until = pause.since = max(at, earlier[-1].since)
 
 
 def running_since(session: Session, case: Case) -> datetime | None:

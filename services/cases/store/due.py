@@ -71,6 +71,8 @@ def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter
             Letter.due_at <= at + REMINDER_LOOKAHEAD,
             Case.status == "information_requested",
             ~has_time_request(at),
+            # A person gets only the warning, and not before the letter itself has been sent.
+            Case.addressee.is_(None) | (~Letter.unposted & (Letter.due_at <= at)),
             (Letter.overdue_told_at.is_(None)) | (Letter.overdue_told_at < Letter.due_at),
             (Letter.due_at <= at)
             | (Letter.reminded_of.is_(None))

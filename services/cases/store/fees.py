@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import exists, func, select
@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.fees import WASTED_TRIP, Fee, ListedFee
 from services.cases.contract.types.parties import FirmRef
+from services.cases.domain.deadlines import local_day
 from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
 from services.cases.domain.statuses import UNANSWERED
 from services.cases.model import Case, CaseHistory, FeeLine, WorkOrder
@@ -22,6 +23,7 @@ from services.cases.store import case_types
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
+from services.chassis.norway import end_of_day
 
 _PRICES = """
 SELECT DISTINCT ON (item, kommunenr) item, kommunenr, amount_ore, vat_percent FROM price
@@ -30,6 +32,8 @@ WHERE utility = %(utility)s AND applies_at <= %(at)s
         WHERE utility = %(utility)s AND (modules_off ? 'fees' OR fees_since > %(at)s))
 ORDER BY item, kommunenr, applies_at DESC
 """
+_CLERICAL = ("create", "register", "correct_registration", "post_letter", "unpost_letter")
+"""What staff do for a person that the portal does for a firm. It does not count as handling."""
 _LINES = """
 SELECT case_id, firm_orgnr, amount_ore, vat_percent FROM fee_line WHERE case_id = ANY(%(ids)s)
 """
@@ -53,8 +57,13 @@ def prices_for(session: Session, case: Case, at: datetime) -> dict[str, Fee]:
 
 
 def of_case(session: Session, case: Case) -> Fee | None:
-    """Return the fee for handling the case, as listed when it was submitted."""
+    """Return the fee for handling the case, as listed when it was submitted.
+
+    Only the day of a registered application is known, so it gets that day's last price.
+    """
     sent_at = case.submitted_at
+    if sent_at and case.is_registered:
+        sent_at = end_of_day(local_day(sent_at)) - timedelta(microseconds=1)
     return prices_for(session, case, sent_at).get(case_item(case.type)) if sent_at else None
 
 
@@ -80,15 +89,15 @@ def _municipality(session: Session, case: Case) -> str:
     return properties[0].kommunenr if properties else ""
 
 
-def charge_case(work: Work, case: Case) -> None:
+def charge_case(work: Work, case: Case, ended_at: datetime) -> None:
     """Charge for a case whose handling has ended, unless it was charged before a reopening.
 
-    A withdrawn case is free if no member of staff had done anything with it. After `credit_case`,
-    a notice is charged again only if it is answered.
+    A withdrawn case is free if no member of staff had begun to handle it by `ended_at`. After
+    `credit_case`, a notice is charged again only if it is answered.
     """
     item, fee = case_item(case.type), of_case(work.session, case)
     is_withdrawn = case.status == "withdrawn"
-    if fee is None or (is_withdrawn and not _was_handled(work.session, case.id)):
+    if fee is None or (is_withdrawn and not _was_handled(work.session, case.id, ended_at)):
         return
     cause = _case_cause(work.session, case.id)
     if cause != "case" and _is_dropped(work.session, case):
@@ -102,7 +111,8 @@ def charge_case(work: Work, case: Case) -> None:
         item=item,
         title=case.type_title,
         order_number="",
-        firm_name=case.addressee.name if case.addressee else case.firm_name,
+        firm_name=case.applicant.name,
+        postal_address=case.applicant.postal_address,
         firm_orgnr=case.firm_orgnr,
     )
 
@@ -180,8 +190,14 @@ def _cause(order: WorkOrder, offset: int = 0) -> str:
     return f"order:{order.id}:{len(order.log) + offset}"
 
 
-def _was_handled(session: Session, case_id: str) -> bool:
-    by_staff = exists().where(CaseHistory.case_id == case_id, CaseHistory.by_audience == "operator")
+def _was_handled(session: Session, case_id: str, until: datetime) -> bool:
+    by_staff = exists().where(
+        CaseHistory.case_id == case_id,
+        CaseHistory.by_audience == "operator",
+        CaseHistory.at <= until,
+        CaseHistory.action.not_in(_CLERICAL),
+        ~CaseHistory.facts.has_key("received_on"),
+    )
     with session.no_autoflush:
         return bool(session.scalar(select(by_staff)))
 

@@ -32,6 +32,7 @@ from services.cases.model import Case, CaseSeen, KnownFirm, UtilityRules
 from services.cases.model.case_indexes import FITTER_KEY, PROPOSER_ID
 from services.cases.store import access, firm_tasks
 from services.cases.store.access import ME, Side, Value
+from services.cases.store.sorting import QUEUE_DEADLINE
 from services.cases.store.words import ungroup_orgnr
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
@@ -55,6 +56,7 @@ _BY_VALUE: dict[str, ColumnElement[bool]] = {
     "started": Case.started_at.is_not(None),
 }
 """The filters whose SQL is the same for every value, by field of `ListCases`."""
+_FOR_STAFF: dict[str, ColumnElement[bool]] = {"due": bindparam("due_before") > QUEUE_DEADLINE}
 
 
 class Shape(NamedTuple):
@@ -119,7 +121,8 @@ def values(work: Work, wanted: ListCases) -> dict[str, Any]:
 def conditions(shape: Shape) -> tuple[ColumnElement[bool], ...]:
     """Return the list's access condition and one per filter; deleted drafts are excluded."""
     filters = [access.in_list_of(shape.side, shared=shape.shared)]
-    filters += [_BY_VALUE[name] for name in shape.by_value]
+    by_value = _BY_VALUE | _FOR_STAFF if shape.side == "staff" else _BY_VALUE
+    filters += [by_value[name] for name in shape.by_value]
     if shape.statuses:
         filters.append(Case.status.in_(shape.statuses))
     if shape.side == "firm":
@@ -174,9 +177,18 @@ def to_handle(user_id: Value) -> ColumnElement[bool]:
     )
 
 
+def to_watch(user_id: Value) -> ColumnElement[bool]:
+    """Match the caseworker's cases that may count as granted before the applicant must reply."""
+    return and_(
+        Case.waiting_on == "firm",
+        Case.deemed_at < Case.due_order,
+        or_(Case.caseworker_id == user_id, Case.caseworker_id.is_(None)),
+    )
+
+
 def _my_turn(roles: frozenset[str]) -> ColumnElement[bool]:
     by_role = {
-        "caseworker": to_handle(ME),
+        "caseworker": to_handle(ME) | to_watch(ME),
         "approver": and_(
             Case.waiting_on == "utility",
             Case.status == "awaiting_approval",

@@ -15,6 +15,7 @@ from services.cases.contract.types.firm_requests import (
     RequestOutcome,
     RequestState,
 )
+from services.cases.contract.types.parties import ApplicantView
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.domain.withheld import shown_to
@@ -104,6 +105,7 @@ def view(work: Work, request: FirmRequest, case: Case, *, waiting: bool) -> Firm
         number=case.number,
         place=case.place if sees_case else "",
         firm=request.firm,
+        applicant=ApplicantView.of(request.firm) if request.firm_id else case.applicant,
         asked_by=request.asked_by,
         asked_at=request.asked_at,
         reason=request.reason,

@@ -29,6 +29,7 @@ def add(
         asked_due_at=asked_due_at,
         due_at=asked_due_at,
         closed_at=None,
+        unposted=case.applicant.is_person,
     )
     session.add(letter)
     session.flush()

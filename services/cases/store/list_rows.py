@@ -14,7 +14,7 @@ from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.drafts import Edited
 from services.cases.contract.types.enums import CaseClass, FirmTask, Status, Texts, WaitingOn
 from services.cases.contract.types.objections import ObjectionKind
-from services.cases.contract.types.parties import FirmRef, PersonRef
+from services.cases.contract.types.parties import ApplicantView, ClientView, FirmRef, PersonRef
 from services.cases.model import Case, CaseSeen, Zone, shown_names
 from services.cases.model.case_indexes import FITTER_FIELD, OWN_REFERENCE_FIELD
 from services.cases.store import access, dialogue, firm_tasks, objections
@@ -56,6 +56,9 @@ class ListedCase(NamedTuple):
     current_firm_json: dict[str, str] | None
     proposal_json: dict[str, Any] | None
     """None in a firm's lists."""
+    addressee_json: dict[str, Any] | None
+    deemed_at: datetime | None
+    """None in a firm's lists."""
     own_reference: str
     fitter: str
     zone_name: str | None
@@ -85,6 +88,11 @@ class ListedCase(NamedTuple):
         return shown_names.firm(
             self.firm_id, self.firm_name, self.firm_orgnr, current, running=self.is_running
         )
+
+    @property
+    def applicant(self) -> ApplicantView:
+        addressee = ClientView(**self.addressee_json) if self.addressee_json else None
+        return ApplicantView.of(self.firm, addressee)
 
     @property
     def caseworker(self) -> PersonRef | None:
@@ -139,6 +147,8 @@ def _statement(side: access.Side) -> str:
         "has_decision": Case.decision.is_not(None),
         "current_firm_json": Case.current_firm,
         "proposal_json": null() if by_firm else Case.proposal,
+        "addressee_json": Case.addressee,
+        "deemed_at": null() if by_firm else Case.deemed_at,
         "own_reference": case((Case.parties.has_key(access.FIRM_ID), ""), else_=reference),
         "client_text": client if by_firm else Case.client_text,
         "fitter": func.coalesce(Case.form[FITTER_FIELD].astext, ""),

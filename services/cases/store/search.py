@@ -125,6 +125,8 @@ class _Listing(NamedTuple):
     def of(cls, work: Work, wanted: ListCases) -> _Listing:
         if wanted.q:
             wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q)})
+        if side_of(work.actor) == "staff":
+            wanted = wanted.model_copy(update={"sort": wanted.sort.replace("due", "queue_due")})
         values = filters.values(work, wanted) | sorting.cursor_values(wanted.sort, wanted.cursor)
         values["limit"] = wanted.limit + 1
         return cls(work, wanted, filters.shape_of(work.actor, wanted), values)
@@ -157,6 +159,7 @@ class _Listing(NamedTuple):
 def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     """Return a page of cases and the next cursor, which is None on the last page."""
     listing = _Listing.of(work, wanted)
+    wanted = listing.wanted
     quotes: dict[str, str] = {}
     if wanted.q.strip():
         hits, quotes = _searched_with_messages(listing)

@@ -6,7 +6,8 @@ from datetime import datetime
 from functools import cache
 from typing import Any, get_args
 
-from sqlalchemy import ColumnElement, Text, bindparam, case, func, tuple_
+from sqlalchemy import ColumnElement, Text, bindparam, case, func, tuple_, type_coerce
+from sqlalchemy.dialects.postgresql import JSONB
 
 from services.cases.contract.types.enums import Status
 from services.cases.model import Case
@@ -20,16 +21,19 @@ def _text(value: Any) -> ColumnElement[str]:
     return func.left(func.coalesce(value, ""), _KEY_LENGTH, type_=Text)
 
 
+QUEUE_DEADLINE = func.least(Case.due_order, Case.deemed_at, type_=Case.due_order.type)
+"""What `due` means for staff, who must also act before an application counts as granted."""
 _INSTANTS: dict[str, Any] = {
     "updated": Case.updated_at,
     "due": Case.due_order,
+    "queue_due": QUEUE_DEADLINE,
     "submitted": Case.sent_order,
 }
 _TEXTS: dict[str, Any] = {
     "type": _text(Case.type_title["nb"].astext),
     "title": _text(Case.title),
     "place": _text(Case.place),
-    "firm": _text(Case.firm_name),
+    "firm": _text(func.coalesce(type_coerce(Case.addressee, JSONB)["name"].astext, Case.firm_name)),
     "status": case(
         {status: f"{place:02d}" for place, status in enumerate(get_args(Status))}, value=Case.status
     ),

@@ -25,6 +25,7 @@ def add(
     text: str = "",
     beside: Sequence[str] = (),
     answered: Mapping[str, Any] | None = None,
+    corrects: bool = False,
 ) -> Submission:
     """Append a version with the case's current form.
 
@@ -43,6 +44,7 @@ def add(
         text=text,
         form={**(answered or {}), **case.form},
         beside=list(beside),
+        corrects=corrects,
     )
     work.append(sent)
     return sent

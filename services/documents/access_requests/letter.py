@@ -16,14 +16,20 @@ from services.documents.contract.access_requests import (
 )
 from services.documents.letters import bodies
 from services.documents.letters.bodies import Block
-from services.documents.letters.letter import catalogue
+from services.documents.letters.letter import catalogue, letterhead_lines
 from services.documents.letters.typesetting import LAYOUT
 
 SECTIONS: tuple[Disclosure, ...] = ("released", "redacted", "withheld")
 
 
 def compose_answer(
-    request: AccessRequestView, note: str, *, sender: str, signed_by: str, at: datetime
+    request: AccessRequestView,
+    note: str,
+    *,
+    sender: str,
+    signed_by: str,
+    at: datetime,
+    letterhead: dict[str, str] | None = None,
 ) -> dict[str, Any]:
     """Return the letter's layout input. A document appears only by number, date and `title`."""
     texts = catalogue().bound(as_language(request.language))
@@ -34,6 +40,7 @@ def compose_answer(
         "language": texts.language,
         "title": texts("access.title"),
         "sender": sender,
+        "letterhead": letterhead_lines(letterhead),
         "date": [local.year, local.month, local.day],
         "recipient": [
             request.requester or texts("access.anonymous"),

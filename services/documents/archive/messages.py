@@ -12,6 +12,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 import yaml
 
 from services.chassis.clock import OSLO
+from services.chassis.norway import start_of_day
 from services.documents.catalogue import legal_bases
 from services.documents.files.rules.case_rules import CLOSED
 from services.documents.model import ArchiveCase, ArchiveSettings, CaseAccess, Document, Shielding
@@ -174,9 +175,13 @@ def _add_entry(root: Element, folder: Folder, entry: Entry, manual: ArchiveCase 
     _add_code(element, "journalstatus", "J")
     _add(element, "journaldato", document.sent_at and document.sent_at.astimezone(OSLO).date())
     _add(element, "dokumentetsDato", document.dated_on)
-    if document.direction != "internal":
-        name = "mottattDato" if document.direction == "incoming" else "sendtDato"
-        _add(element, name, document.sent_at)
+    if document.direction == "incoming":
+        day = document.received_on
+        _add(element, "mottattDato", start_of_day(day) if day else document.sent_at)
+    elif document.posting:
+        _add(element, "sendtDato", document.posted_on and start_of_day(document.posted_on))
+    elif document.direction == "outgoing":
+        _add(element, "sendtDato", document.sent_at)
 
 
 def _add_document(entry: Element, document: Document) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import ClassVar, Literal
 
 from services.chassis.messages import Event
@@ -274,3 +274,20 @@ class DisposalOrdered(Event):
     """A case that changed after this time is retained."""
     sources: list[str] | None = None
     """The `CaseRecord.source` of each archived record. None in events of earlier releases."""
+
+
+class LetterPosted(Event):
+    """Staff recorded the day on which they sent a letter or, without a day, that they have not."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    document_id: str
+    letter: LetterKind | None
+    source: str
+    """The `CaseRecord.source` of a generated entry; empty for a letter or file."""
+    written_at: datetime
+    sent_on: date | None
+    by_id: str
+    by_name: str

@@ -55,6 +55,10 @@ RecordKind = Literal["application", "answer", "message", "appeal", "outcome", "o
 CorrectedField = Literal["title", "correspondent", "dated_on"]
 ShieldScope = Literal["party", "public"]
 """Who a shielding hides a document from: the case's firms and the public, or only the public."""
+Posting = Literal["waiting", "sent", "not_needed"]
+"""Whether staff have posted an outgoing entry whose recipient is a person."""
+SCAN = "scan"
+"""The `answers` of a file that staff upload to register something on the applicant's behalf."""
 FirmDecision = Literal["approved", "rejected", "suspended", "lifted"]
 
 
@@ -221,6 +225,8 @@ class DocumentView(Message):
     """The number of previewable pages: 0 if the file has no preview, None if not yet known."""
     shielding: ShieldingView | None = None
     """The active shielding. Never set for firms."""
+    posting: Posting | None = None
+    posted_on: date | None = None
     opening: Opening | None = None
     """Set for decision letters, except those that an earlier release issued."""
     named_in: list[NamingLetter] = []

@@ -23,8 +23,9 @@ from services.documents.contract.surveys import SurveyCase
 from services.documents.contract.types import Entry, JournalType, UploadView
 from services.documents.files.rules import filenames
 from services.documents.files.store import uploads
+from services.documents.journal.letter_shielding import shield_new
 from services.documents.journal.locked_document import LockedDocument
-from services.documents.model import Document, Upload
+from services.documents.model import CaseAccess, Document, Upload
 from services.documents.store import cases, documents
 from services.documents.store.inspector_calls import wake_inspector
 
@@ -117,6 +118,12 @@ def quarantine(
     is_sent = entry is not None or is_firm_folder(upload.case_id)
     redacts = entry.redacts if entry else None
     is_numbered = is_sent and redacts is None
+    is_private = (
+        entry is not None
+        and is_numbered
+        and upload.journal_type in ("I", "U")
+        and work.session.get_one(CaseAccess, upload.case_id).is_persons
+    )
     row = Document(
         id=document_id or new_id(),
         utility=upload.utility,
@@ -145,6 +152,8 @@ def quarantine(
         leased_until=work.now,
         publication="waiting" if is_numbered and entry and upload.journal_type == "U" else None,
         shielding_revision=0,
+        private_party=is_private,
+        posting="waiting" if is_private and upload.journal_type == "U" else None,
     )
     if redacts:
         documents.link_redacted_copy(work.session, row)
@@ -153,4 +162,7 @@ def quarantine(
     upload.document_id = row.id
     document = LockedDocument(work, row)
     document.upload(entry.shield if entry else None)
+    if is_private and document.shielding is None:
+        shield_new(work, row.case_id, [row.id])
+        return LockedDocument.lock(work, row)
     return document

@@ -18,7 +18,7 @@ from services.documents.journal.letter_shielding import shield_new
 from services.documents.letters import issuing
 from services.documents.letters.content import CONTENTS
 from services.documents.letters.letter import Letter, compose
-from services.documents.model import LetterJob
+from services.documents.model import LetterJob, Utility
 from services.documents.store import documents, letters
 from services.documents.store.files import store_content
 
@@ -32,7 +32,7 @@ class Claim:
     """A letter job leased to this process. Another may claim it when the lease expires."""
 
     job: LetterJob
-    sender: str
+    sender: Utility
     wording: object
     """The utility's wording when the letter was queued, so that a retry gives the same letter."""
 
@@ -49,7 +49,13 @@ def write_next_letter() -> int:
     job = claim.job
     try:
         content = CONTENTS[job.letter].model_validate(job.content)
-        letter = compose(content, as_language(job.language), claim.sender, claim.wording)
+        letter = compose(
+            content,
+            as_language(job.language),
+            claim.sender.name,
+            claim.wording,
+            claim.sender.letterhead,
+        )
         sha256 = store_content(letter.pdf)
     except Exception:
         log.exception("letter_not_written", letter=job.letter, job_id=job.id)

@@ -120,5 +120,5 @@ def _lock_case(work: Work, case_id: str) -> CaseAccess:
 
 def _shield_along(letter: LockedDocument, cause: Shield, scope: ShieldScope) -> None:
     """Apply an entry's terms to a generated document, whose own title reveals nothing."""
-    own = {"scope": scope, "public_title": letter.row.title[:200]}
+    own = {"scope": scope, "public_title": letter.row.public_title[:200]}
     letter.shield(cause.model_copy(update=own), along=True)

@@ -11,7 +11,7 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.documents.contract.types import RecordKind
 from services.documents.journal.store import records
-from services.documents.letters.records import compose
+from services.documents.letters.records import compose, is_letter
 from services.documents.store.cases import LockedCase
 
 DOCUMENT_KINDS: dict[RecordKind, str] = {
@@ -39,7 +39,9 @@ def add_records(
             work.session, case.case_id, "acceptance"
         ):
             continue
-        composed = compose(record, event, case.language, case.sender or case.utility)
+        composed = compose(
+            record, event, case.language, case.sender or case.utility, case.letterhead
+        )
         document_id = new_id()
         is_new = records.add(
             work.session,
@@ -50,7 +52,10 @@ def add_records(
             firm_id=(record.firm_id or event.firm.firm_id) if record.incoming else None,
             filename=composed.filename,
             title=composed.title,
-            dated_on=record.at.astimezone(OSLO).date(),
+            dated_on=record.received_on or record.at.astimezone(OSLO).date(),
+            received_on=record.received_on,
+            private_party=event.applicant.is_person and not record.internal,
+            posting="waiting" if is_letter(record, event) else None,
             kind=DOCUMENT_KINDS[composed.kind],
             record=composed.kind,
             source=record.source,

@@ -44,14 +44,14 @@ APPEAL_WEEKS_BY_LAW = 3
 def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
     """Build a receipt's body: time received, case number, next steps and a submission summary."""
     show = show_date if content.addressee else show_datetime  # staff register only the day
-    received = show(content.dated, texts.language)
+    received = show(content.received_at or content.dated, texts.language)
     body = [paragraph(texts("receipt.received", received=received, number=content.number))]
-    if content.expected_by is not None:
+    if content.expected_by is not None and content.expected_by > content.dated:
         day = show_date(last_day(content.expected_by), texts.language)
         body.append(paragraph(texts("receipt.expected", day=day)))
     zone = content.contact and content.contact.name
     body += [
-        note(texts("receipt.not_permission")),
+        *([] if content.is_appeal else [note(texts("receipt.not_permission"))]),
         heading(texts("receipt.next_heading")),
         paragraph(texts("receipt.next_zone", zone=zone) if zone else texts("receipt.next")),
     ]
@@ -199,7 +199,9 @@ def repair_order(content: RepairOrderContent, texts: BoundTexts) -> list[Block]:
 
 def _appeal(content: DecisionContent | RepairOrderContent, texts: BoundTexts) -> list[str]:
     limit = texts("decision.appeal_limit", weeks=content.appeal_weeks or APPEAL_WEEKS_BY_LAW)
-    if content.appeal_until:
+    if content.addressee and not content.appeal_anew:
+        limit = texts("decision.appeal_stands", deadline="")
+    elif content.appeal_until and not content.addressee:  # a person's depends on the post
         deadline = show_deadline(content.appeal_until, texts.language)
         until = texts("decision.appeal_until", deadline=deadline)
         original_deadline = texts("decision.appeal_stands", deadline=deadline)

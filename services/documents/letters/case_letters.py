@@ -56,10 +56,12 @@ def letter_of(
     return _LETTERS[type(event)](event, published_at, contact)
 
 
-def receipt_of(event: CaseReceived, contact: Contact) -> ReceiptContent:
+def receipt_of(event: CaseReceived, contact: Contact, written_at: datetime) -> ReceiptContent:
     """Build a receipt's data: a summary of the submission and the expected reply date."""
     return ReceiptContent(
-        **_common_facts(event, event.received_at, contact),
+        **_common_facts(event, written_at, contact),
+        received_at=event.received_at,
+        is_appeal=event.is_appeal,
         expected_by=event.expected_by,
         summary=event.summary,
         translations=event.translations,
@@ -75,7 +77,7 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
         "type_title": event.type_title,
         "title": event.title,
         "place": "; ".join(event.properties) or event.place,
-        "firm": event.firm.model_copy(update={"name": event.correspondent}),
+        "firm": event.firm.model_copy(update={"name": event.applicant.name}),
         "addressee": event.addressee,
         "attention": event.contact.name if event.contact else "",
         "handled_by": event.caseworker.name if event.caseworker else "",

@@ -64,6 +64,9 @@ class ReceiptContent(LetterContent):
     kind = "receipt"
     document_kind = "KVITTERING"
 
+    received_at: datetime | None = None
+    """None, in jobs from earlier releases, means the letter's date."""
+    is_appeal: bool = False
     expected_by: datetime | None
     summary: list[tuple[Texts, str]]
     translations: dict[int, Texts] = {}

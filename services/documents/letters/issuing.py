@@ -46,7 +46,7 @@ def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revisio
     if case.sender is None:
         order(work, case, content, revision)
         return
-    letter = compose(content, case.language, case.sender, case.receipt_wording)
+    letter = compose(content, case.language, case.sender, case.receipt_wording, case.letterhead)
     document_id = new_id()
     is_new = letters.order(
         work.session,
@@ -74,6 +74,7 @@ def enter(
     """
     if sha256 is not None:
         ensure_stored(work.session, sha256)
+    is_awaited = letter.kind == "decision" and not letter.sheet["by_post"]
     number = letters.enter(
         work.session,
         id=document_id,
@@ -89,7 +90,8 @@ def enter(
         size=size,
         sha256=sha256,
         media_type="application/pdf",
-        remind_at=work.now + REMIND_AFTER if letter.kind == "decision" else None,
+        remind_at=work.now + REMIND_AFTER if is_awaited else None,
+        by_post=letter.sheet["by_post"],
     )
     if letter.replaces:
         letters.replace_newest(work.session, case_id, letter.kind, document_id)

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Any
 
 from services.chassis.clock import OSLO
 from services.chassis.i18n import BoundTexts, Catalogue, Language, show_date
-from services.chassis.norway import format_orgnr, show_phone
+from services.chassis.norway import format_orgnr, postal_lines, show_phone
 from services.documents.contract.types import LetterKind
 from services.documents.letters import bodies
 from services.documents.letters.bodies import Block
@@ -68,7 +68,11 @@ class Letter:
 
 
 def compose(
-    content: LetterContent, language: Language, sender: str, wording: object = None
+    content: LetterContent,
+    language: Language,
+    sender: str,
+    wording: object = None,
+    letterhead: Mapping[str, str] | None = None,
 ) -> Letter:
     """Compose a letter deterministically from its data.
 
@@ -85,6 +89,8 @@ def compose(
         "language": language,
         "title": title,
         "sender": sender,
+        "letterhead": letterhead_lines(letterhead),
+        "by_post": content.addressee is not None and not isinstance(content, AppealContent),
         "date": [local.year, local.month, local.day],
         "recipient": _recipient(content, texts),
         "references": _references(content, texts),
@@ -92,7 +98,7 @@ def compose(
         "greeting": [texts("common.greeting"), content.signature, sender],
         "unsigned": texts("common.unsigned"),
         "footer": " · ".join(filter(None, (sender, content.number))),
-        "questions": _questions(content, texts),
+        "questions": _questions(content, texts, letterhead),
         "page": texts("common.page"),
         "of": texts("common.of"),
     }
@@ -100,6 +106,14 @@ def compose(
     return Letter(
         content.kind, content.document_kind, title, f"{name}.pdf", sheet, content.replaces
     )
+
+
+def letterhead_lines(letterhead: Mapping[str, str] | None) -> list[str]:
+    """Return the utility's postal address on one line, and its phone and e-mail on another."""
+    if not letterhead:
+        return []
+    ways = _format(show_phone, letterhead["phone"]), letterhead["email"]
+    return [", ".join(letterhead["postal_address"].splitlines()), " · ".join(ways)]
 
 
 def marked_as_preview(sheet: dict[str, Any]) -> dict[str, Any]:
@@ -118,14 +132,14 @@ def _name(content: LetterContent, texts: BoundTexts) -> str:
 def _recipient(content: LetterContent, texts: BoundTexts) -> list[str]:
     if isinstance(content, AppealContent):
         return [content.body[texts.language] if content.body else texts("appeal.recipient")]
-    if isinstance(content, CompletionContent) and content.client:
+    if isinstance(content, CompletionContent) and content.client and not content.addressee:
         return [each for each in (content.client.name, content.client.address) if each]
     return _firm(content, texts)
 
 
 def _firm(content: LetterContent, texts: BoundTexts) -> list[str]:
     if to := content.addressee:
-        return [to.name, *(line.strip() for line in to.address.split(","))]
+        return [to.name, *postal_lines(to.address)]
     orgnr = texts("common.orgnr", orgnr=_format(format_orgnr, content.firm.orgnr))
     attention = [texts("common.attention", name=content.attention)] if content.attention else []
     return [content.firm.name, *attention, orgnr]
@@ -165,12 +179,15 @@ def _client(content: LetterContent, texts: BoundTexts) -> str:
     return f"{client.name}, {orgnr}"
 
 
-def _questions(content: LetterContent, texts: BoundTexts) -> list[str]:
-    if content.contact is None:
+def _questions(
+    content: LetterContent, texts: BoundTexts, letterhead: Mapping[str, str] | None
+) -> list[str]:
+    """Return whom to ask about the case: its zone if that can be reached, or else the utility."""
+    zone, contact = content.contact, letterhead_lines(letterhead)[1:]
+    if zone and (zone.email or zone.phone):
+        contact = [
+            " · ".join(filter(None, (zone.name, zone.email, _format(show_phone, zone.phone))))
+        ]
+    if not contact or not content.number:
         return []
-    ways = [content.contact.email, _format(show_phone, content.contact.phone)]
-    return [
-        texts("common.questions"),
-        f"{content.contact.name} · {' · '.join(filter(None, ways))}",
-        texts("common.quote", number=content.number),
-    ]
+    return [texts("common.questions"), *contact, texts("common.quote", number=content.number)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from services.cases.contract.events.case_event import CaseEvent
@@ -10,10 +11,11 @@ from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.records import CaseRecord, RecordSubject
 from services.chassis.clock import OSLO
-from services.chassis.i18n import LANGUAGES, BoundTexts, Language, show_datetime
+from services.chassis.i18n import LANGUAGES, BoundTexts, Language, show_date, show_datetime
+from services.chassis.norway import postal_lines
 from services.documents.contract.types import RecordKind
 from services.documents.letters import bodies
-from services.documents.letters.letter import catalogue
+from services.documents.letters.letter import catalogue, letterhead_lines
 from services.documents.letters.typesetting import LAYOUT
 
 JOURNAL_LANGUAGE: Language = "nb"
@@ -45,13 +47,15 @@ class ComposedRecord:
     """The layout's input, which fully determines the PDF."""
 
 
-def application_of(event: CaseReceived) -> CaseRecord:
+def application_of(event: CaseReceived, registered_at: datetime) -> CaseRecord:
     """Return the application of a case that has just been received."""
+    is_registered = event.applicant.is_person
     return CaseRecord(
         source="application",
         subject="application",
         incoming=True,
-        at=event.received_at,
+        at=registered_at,
+        received_on=event.received_at.astimezone(OSLO).date() if is_registered else None,
         by=event.contact.name if event.contact else "",
         rows=[
             (label, event.translations.get(at) or dict.fromkeys(LANGUAGES, value))
@@ -62,20 +66,28 @@ def application_of(event: CaseReceived) -> CaseRecord:
 
 
 def compose(
-    record: CaseRecord, case: CaseEvent, language: Language, utility: str
+    record: CaseRecord,
+    case: CaseEvent,
+    language: Language,
+    utility: str,
+    letterhead: dict[str, str] | None = None,
 ) -> ComposedRecord:
     """Compose a record deterministically. `utility` is the utility's name."""
     texts = catalogue().bound(language)
-    firm = record.firm_name or case.correspondent
+    firm = record.firm_name or case.applicant.name
+    if record.from_other_party:
+        firm = catalogue().text("record.other_party", JOURNAL_LANGUAGE)
     if record.subject in ("owner_confirmed", "owner_objected"):
         firm = catalogue().text("record.owner", JOURNAL_LANGUAGE)
     sender, recipient = (firm, utility) if record.incoming else (utility, firm)
     if record.internal:
         recipient = utility
     title, local = _title(record, case, texts), record.at.astimezone(OSLO)
+    is_registered = case.applicant.is_person or record.received_on is not None
     references = {
         "common.number": case.number,
         "common.date": show_datetime(record.at, language),
+        "record.received": record.received_on and show_date(record.received_on, language),
         "common.type": _translate(case.type_title, language),
         "common.place": "; ".join(case.properties) or case.place,
     }
@@ -93,17 +105,53 @@ def compose(
             for name, value in record.facts
         ],
         "body": _body(record, texts),
-        "greeting": [texts("record.sent_by"), record.by, sender],
-        "unsigned": texts("record.registered" if case.addressee else "record.generated"),
+        "greeting": [texts("record.registered_by"), record.by or utility]
+        if record.received_on
+        else [texts("record.sent_by"), record.by, sender],
+        "unsigned": texts("record.registered" if is_registered else "record.generated"),
         "footer": " · ".join(filter(None, (utility, case.number))),
         "questions": [],
         "page": texts("common.page"),
         "of": texts("common.of"),
     }
+    if is_letter(record, case):
+        sheet |= _as_letter(record, case, texts, utility) | {
+            "letterhead": letterhead_lines(letterhead)
+        }
     kind = _kind(record)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
     journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))
     return ComposedRecord(kind, journal_title, f"{name}.pdf", firm, sheet)
+
+
+def is_letter(record: CaseRecord, case: CaseEvent) -> bool:
+    """Return whether the record is posted: it tells a person what a firm would get by e-mail."""
+    has_text = catalogue().has(f"by_post.record.{record.subject}") or record.subject == "message"
+    return has_text and case.applicant.is_person and not record.incoming
+
+
+def _as_letter(
+    record: CaseRecord, case: CaseEvent, texts: BoundTexts, utility: str
+) -> dict[str, Any]:
+    """Return the parts of the sheet that make a record a letter, which explains itself."""
+    body, language = _body(record, texts), texts.language
+    if record.subject != "message":
+        day = _translate(dict(record.facts).get("until", {}), language)
+        body.insert(0, bodies.paragraph(texts(f"by_post.record.{record.subject}", day=day)))
+    references = {
+        "common.number": case.number,
+        "common.date": show_date(record.at, language),
+        "common.type": _translate(case.type_title, language),
+        "common.place": "; ".join(case.properties) or case.place,
+    }
+    return {
+        "by_post": True,
+        "recipient": [case.applicant.name, *postal_lines(case.applicant.postal_address)],
+        "references": [[texts(label), value] for label, value in references.items() if value],
+        "body": body,
+        "greeting": [texts("common.greeting"), record.by, utility],
+        "unsigned": texts("common.unsigned"),
+    }
 
 
 def _kind(record: CaseRecord) -> RecordKind:
@@ -117,6 +165,7 @@ def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
     subject: str = record.subject
     if subject == "message":
         subject = "message_in" if record.incoming else "message_out"
+        subject = "message_by_post" if case.applicant.is_person else subject
     case_type = _translate(case.type_title, texts.language)
     order = _translate(dict(record.facts).get("order", {}), texts.language)
     values = {"type": case_type, "letter": record.letter or "", "order": order}

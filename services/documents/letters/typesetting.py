@@ -20,7 +20,7 @@ _ESCAPE = re.compile(r"\\u\{([0-9a-f]{1,6})\}")
 _VARIANT = re.compile(r"[\ufe00-\ufe0f\U0001f3fb-\U0001f3ff\U000e0020-\U000e01ef]")
 """Matches Unicode variation selectors, skin tones and tags, for which the fonts have no glyphs."""
 LAYOUTS = Path(__file__).with_name("layouts")
-LAYOUT = 3
+LAYOUT = 4
 """The layout version of new letters.
 
 Stored letters refer to their layout version, so add a new layout instead of editing an old one.

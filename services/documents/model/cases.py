@@ -62,12 +62,19 @@ class CaseAccess(Base):
     """Those of `CaseEvent`, separated by spaces."""
     firm_name: Mapped[str] = mapped_column(server_default="")
     private_party: Mapped[str | None]
-    """The addressee of a case that staff started, whom the public journal does not name."""
+    """The name of the person who is or was the applicant."""
+    postal_address: Mapped[str | None]
+    """That person's address."""
     firm_orgnr: Mapped[str] = mapped_column(server_default="")
     caseworker: Mapped[str] = mapped_column(server_default="")
 
     withheld: Mapped[dict[str, Any] | None] = mapped_column(JSONB(none_as_null=True))
     """The fields of the case's last `TextWithheld` event."""
+
+    @property
+    def is_persons(self) -> bool:
+        """Whether the applicant is a person, so that no firm has been attached."""
+        return self.private_party is not None and not self.firm_id
 
     @property
     def journal_title(self) -> str:

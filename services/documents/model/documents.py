@@ -22,6 +22,7 @@ from services.documents.contract.types import (
     JournalType,
     LetterKind,
     Opening,
+    Posting,
     RecordKind,
     RejectionReason,
     Shield,
@@ -171,6 +172,11 @@ class Document(Base):
             postgresql_using="gin",
             postgresql_where=text("journal_sequence IS NOT NULL"),
         ),
+        Index(
+            "ix_document_posting",
+            *("utility", "posting", "created_at"),
+            postgresql_where=text("posting IS NOT NULL"),
+        ),
         UniqueConstraint("upload_id"),
     )
 
@@ -202,6 +208,12 @@ class Document(Base):
     """The sender of an incoming entry or the recipient of an outgoing one."""
     amended_at: Mapped[datetime | None]
     """When the entry was last corrected, shielded, unshielded or withdrawn."""
+    private_party: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether the entry is from or to an applicant who is a person."""
+    received_on: Mapped[date | None]
+    """The day of receipt of what staff registered; `sent_at` is then when they did."""
+    posting: Mapped[Posting | None]
+    posted_on: Mapped[date | None]
     record: Mapped[RecordKind | None]
     """What the entry records, if its PDF is generated from something written in the portal."""
     source: Mapped[str | None]
@@ -304,7 +316,9 @@ class Document(Base):
             followed_up_at=self.followed_up_at,
             followed_up_by=self.followed_up_by or "",
             pages=self.pages,
-            opening=opening,
+            opening=None if self.posting else opening,
+            posting=self.posting,
+            posted_on=self.posted_on,
             shielding=shielding.view() if shielding else None,
             survey=SurveyView.model_validate(self.survey) if self.survey else None,
         )

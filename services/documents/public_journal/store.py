@@ -34,6 +34,11 @@ def _case_has_shielded(*which: ColumnElement[bool]) -> ColumnElement[bool]:
 
 
 _TITLE = case((Shielding.id.is_(None), Document.public_title), else_=Shielding.public_title)
+_IS_TYPED = Document.amended_at.is_not(None) | (
+    Document.upload_id.is_not(None) & Document.firm_id.is_(None)
+)
+_MAY_NAME_PERSON = CaseAccess.private_party.is_not(None) & _IS_TYPED
+"""Staff may name the person who began a case in any spelling, also after a firm is attached."""
 _CORRESPONDENT = case(
     (
         _case_has_shielded(
@@ -41,7 +46,7 @@ _CORRESPONDENT = case(
         ),
         "",
     ),
-    (Document.correspondent == CaseAccess.private_party, ""),
+    (Document.private_party | _MAY_NAME_PERSON, ""),
     else_=Document.correspondent,
 )
 """A name that is shielded in one entry is masked in all the entries of the case."""

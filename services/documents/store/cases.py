@@ -70,7 +70,8 @@ RETURNING case_id, utility, firm_id, received, contact,
     (SELECT texts FROM wording WHERE wording.utility = known.utility AND key = 'receipt'
         AND wording.language
             = coalesce((SELECT firm.language FROM firm WHERE firm.firm_id = known.firm_id), 'nb')
-        ORDER BY wording.version DESC LIMIT 1) AS receipt_wording
+        ORDER BY wording.version DESC LIMIT 1) AS receipt_wording,
+    (SELECT letterhead FROM utility WHERE utility_id = known.utility)
 """
 """Locks first, so that the second statement sees a file committed while the first waited."""
 _UPSERT_IMPORTED = text(
@@ -133,6 +134,7 @@ class LockedCase(NamedTuple):
     """Whether the case is received and has submitted files, but its journal is still empty."""
     receipt_wording: object = None
     """The utility's wording of the receipt, fetched here to save a statement per submission."""
+    letterhead: dict[str, Any] | None = None
 
 
 def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = False) -> CaseAccess:
@@ -174,13 +176,17 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
         title=event.title,
         place=event.place,
         cadastral_numbers=" ".join(event.cadastral_numbers),
-        firm_name=event.correspondent,
+        firm_name=event.applicant.name,
         firm_orgnr=event.firm.orgnr,
         caseworker=event.caseworker.name if event.caseworker else "",
     )
-    if event.addressee:
-        its_row = update(CaseAccess).filter_by(case_id=event.case_id)
-        session.execute(its_row.values(private_party=event.addressee.name))
+    if (applicant := event.applicant).is_person:
+        is_newest = (CaseAccess.revision <= event.revision) | CaseAccess.private_party.is_(None)
+        session.execute(
+            update(CaseAccess)
+            .where(CaseAccess.case_id == event.case_id, is_newest)
+            .values(private_party=applicant.name, postal_address=applicant.postal_address)
+        )
     return case
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import ColumnElement, and_, func, or_, select, true, tuple_, update
@@ -76,12 +76,29 @@ def list_accepted(
     return [*letters[-1:], *(each for each in sent if each.letter != "appeal")]
 
 
-def mark_sent(session: Session, case_id: str, ids: Collection[str] | None, at: datetime) -> bool:
+def mark_sent(
+    session: Session,
+    case_id: str,
+    ids: Collection[str] | None,
+    at: datetime,
+    *,
+    by_post: bool = False,
+) -> bool:
     """Mark files as submitted and date them accordingly. Return False if none changed.
 
-    `ids=None` selects all of the case's unsubmitted files.
+    `ids=None` selects all of the case's unsubmitted files. `by_post` makes them enclosures to post.
     """
-    return _update_unsent(session, case_id, ids, sent_at=at, dated_on=at.astimezone(OSLO).date())
+    values: dict[str, Any] = {"private_party": True, "posting": "waiting"} if by_post else {}
+    day = at.astimezone(OSLO).date()
+    return _update_unsent(session, case_id, ids, sent_at=at, dated_on=day, **values)
+
+
+def mark_registered(
+    session: Session, case_id: str, ids: Collection[str], received_on: date, **values: Any
+) -> bool:
+    """Submit files that staff uploaded as the applicant's. Return False if none changed."""
+    received = {"journal_type": "I", "dated_on": received_on, "received_on": received_on}
+    return _update_unsent(session, case_id, ids, **received, **values)
 
 
 def mark_replaced(session: Session, case_id: str, replaced: Mapping[str, str]) -> None:

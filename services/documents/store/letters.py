@@ -33,11 +33,12 @@ WITH journal AS (
 INSERT INTO document (
     id, utility, case_id, journal_type, filename, title, dated_on, kind, letter, uploader_id,
     uploader_name, created_at, sent_at, journal_number, state, size, sha256, media_type,
-    inspected_at, attempts, leased_until, shielding_revision, remind_at)
+    inspected_at, attempts, leased_until, shielding_revision, remind_at, private_party, posting)
 VALUES (
     %(id)s, %(utility)s, %(case_id)s, 'U', %(filename)s, %(title)s, %(dated_on)s, %(kind)s,
     %(letter)s, '', %(sender)s, %(at)s, %(at)s, (SELECT number FROM journal), 'accepted',
-    %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0, %(remind_at)s)
+    %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0, %(remind_at)s,
+    %(by_post)s, CASE WHEN %(by_post)s THEN 'waiting' END)
 RETURNING journal_number
 """
 
@@ -78,14 +79,14 @@ def replace_newest(session: Session, case_id: str, kind: LetterKind, document_id
     )
 
 
-def lock_next(session: Session, now: datetime) -> tuple[LetterJob, str] | None:
-    """Lock the longest-waiting letter job and return it with the utility's name.
+def lock_next(session: Session, now: datetime) -> tuple[LetterJob, Utility] | None:
+    """Lock the longest-waiting letter job and return it with its utility.
 
     Jobs wait until the identity service has published their utility, whose name is in the
     letterhead.
     """
     found = session.execute(
-        select(LetterJob, Utility.name)
+        select(LetterJob, Utility)
         .join(Utility, Utility.utility_id == LetterJob.utility)
         .where(LetterJob.done_at.is_(None), LetterJob.leased_until <= now)
         .order_by(LetterJob.leased_until)
@@ -107,6 +108,11 @@ def lock_unwritten(session: Session, job_id: str) -> LetterJob | None:
 def language_and_sender(session: Session, firm_id: str, utility_id: str) -> tuple[Language, str]:
     firm, utility = session.get(Firm, firm_id), session.get(Utility, utility_id)
     return as_language(firm.language if firm else ""), utility.name if utility else ""
+
+
+def letterhead_of(session: Session, utility_id: str) -> dict[str, Any] | None:
+    utility = session.get(Utility, utility_id)
+    return utility.letterhead if utility else None
 
 
 def get_content(session: Session, document: Document) -> dict[str, Any]:

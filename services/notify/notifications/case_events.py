@@ -19,7 +19,7 @@ from services.cases.contract.events import (
     waiting,
 )
 from services.cases.contract.events.case_event import CaseEvent
-from services.cases.contract.types.parties import PersonRef
+from services.cases.contract.types.parties import NO_FIRM, PersonRef
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, last_day, show_date, show_datetime, show_deadline
 from services.notify.delivery import enqueue, links
@@ -141,7 +141,7 @@ NOTIFICATIONS = (
         life.CaseWithdrawn,
         "case_withdrawn",
         caseworker,
-        when=lambda event: event.number is not None,
+        when=lambda event: event.number is not None and not event.cancelled,
     ),
     Notification(
         deficiencies.InformationRequested,
@@ -291,6 +291,14 @@ NOTIFICATIONS = (
         "case_taken_over",
         lambda work, event: _firm_address(work, event.firm.firm_id),
         lambda event, _language: {"former": event.former.name, "reason": event.reason},
+        when=lambda event: event.former != NO_FIRM,
+    ),
+    Notification(
+        firms_on_case.FirmChangedOnCase,
+        "case_attached",
+        lambda work, event: _firm_address(work, event.firm.firm_id),
+        case_values.reason,
+        when=lambda event: event.former == NO_FIRM,
     ),
     Notification(
         firms_on_case.NewApplicationNeeded,

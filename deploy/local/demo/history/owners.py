@@ -27,7 +27,7 @@ def story(timeline: Timeline, people: People) -> Story:
     caseworker, administrator = people[PLAN["caseworkers"][0]], people.staff("administrator")[0]
     notice = SendAdvanceNotice(
         name=site.owner,
-        postal_address=f"{site.address}, Fjordby",
+        postal_address=f"{site.address}\n5001 Fjordby",
         property=_property(site),
         kind="leak",
         description="Lekkasjesøk viser at den private stikkledningen lekker.",
@@ -54,7 +54,7 @@ def story(timeline: Timeline, people: People) -> Story:
     cabin = Site.pick(script.dice)
     application = RegisterCase(
         name=cabin.owner,
-        postal_address=f"{cabin.address}, Fjordby",
+        postal_address=f"{cabin.address}\n5001 Fjordby",
         type=SCENES["paper_type"],
         channel="paper",
         received_on=timeline.day(4),

@@ -8,7 +8,11 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.features.administration.modules import available_modules, save_module_form
-from gateway.features.administration.own_utility import own_utility
+from gateway.features.administration.own_utility import (
+    LETTERHEAD_FIELDS,
+    own_utility,
+    read_letterhead,
+)
 from gateway.features.administration.readiness import CONTACTS, readiness_of
 from gateway.features.administration.small_office import ROLES, decision_types, share_all_roles
 from gateway.platform.rpc import or_none
@@ -41,6 +45,7 @@ FIX_PAGES = {
     "registrars": "/ansatte",
     "zones": "/soner",
     "contacts": "/kontaktpunkter",
+    "letterhead": "/oppsett/vannverket#brevhode",
     "on_call": "/vaktplan",
     "archive": "/arkiv",
     "privacy": "/oppsett/personvern",
@@ -57,7 +62,12 @@ COMMANDS = {
     "clock": "timedatectl set-ntp true",
 }
 STAFF_POINTS = ("caseworkers", "approvers", "registrars")
-FORMS = {**dict.fromkeys(STAFF_POINTS, "kontor"), "zones": "omrade", "contacts": "kontakt"}
+FORMS = {
+    **dict.fromkeys(STAFF_POINTS, "kontor"),
+    "zones": "omrade",
+    "contacts": "kontakt",
+    "letterhead": "kontakt",
+}
 """The last path segment of the form that finishes each item."""
 
 
@@ -129,10 +139,11 @@ async def set_up_area(request: Request, caller: Administrator) -> Response:
 
 
 @router.post(f"{PATH}/kontakt")
-@on_refusal(show_readiness)
+@on_refusal(show_readiness, **LETTERHEAD_FIELDS)
 async def set_up_contacts(request: Request, caller: Administrator) -> Response:
-    """Use one phone number and address for the required contact points that are missing."""
-    form, own = await read_form(request), await own_utility(caller)
+    """Use one phone number and address for letters, and for the contact points that are missing."""
+    form = await read_form(request)
+    own = await submit(request, caller, DescribeUtility, letterhead=read_letterhead(form))
     known = await caller.call(ListContacts(utility=caller.utility))
     for purpose in sorted(CONTACTS - {each.purpose for each in known.items}):
         ways = {"phone": own.duty_phone} if purpose == "emergency" else form.texts("phone", "email")

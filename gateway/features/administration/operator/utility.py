@@ -7,7 +7,11 @@ from typing import Annotated, Any, get_args
 
 from fastapi import Request, Response
 
-from gateway.features.administration.own_utility import own_utility
+from gateway.features.administration.own_utility import (
+    LETTERHEAD_FIELDS,
+    own_utility,
+    read_letterhead,
+)
 from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
@@ -53,6 +57,14 @@ async def describe_utility(request: Request, caller: Administrator) -> Response:
     if position := form.text("position"):
         values["centre"] = read_point(position)
     await submit(request, caller, DescribeUtility, **values)
+    return redirect("/oppsett/vannverket")
+
+
+@router.post("/oppsett/brevhode")
+@on_refusal(show_utility, **LETTERHEAD_FIELDS)
+async def set_letterhead(request: Request, caller: Administrator) -> Response:
+    letterhead = read_letterhead(await read_form(request))
+    await submit(request, caller, DescribeUtility, letterhead=letterhead)
     return redirect("/oppsett/vannverket")
 
 

@@ -40,6 +40,7 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn, QueueOptions
+from services.documents.contract.operations.posting import POSTING_ROLES, ListLettersToPost
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -142,11 +143,12 @@ def _bulk_action(form: PostedForm) -> BulkAction:
 async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> dict[str, Any]:
     """Return the queue's template context. Only the list itself is required to load."""
     is_filtered = bool(listing.query.chosen.keys() - {"sort"})
-    counts, found, options, preview = await asyncio.gather(
+    counts, found, options, preview, to_post = await asyncio.gather(
         or_none(caller.call(GetQueueCounts())),  # first, so that the database counts meanwhile
         caller.call(listing.request(PAGE).model_copy(update={"with_total": is_filtered})),
         or_none(caller.call(GetQueueOptions())),
         or_none(_preview(caller, query.se)),
+        or_none(_count_letters_to_post(caller)),
     )
     options = options or QueueOptions()
     total = found.total if is_filtered or not counts else getattr(counts, listing.view.count)
@@ -156,6 +158,7 @@ async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> 
         "listing": listing,
         "found": found,
         "counts": counts,
+        "to_post": to_post,
         "total": total,
         "total_is_capped": has_cap and (total or 0) > MAX_TOTAL,
         "max_total": MAX_TOTAL,
@@ -167,6 +170,12 @@ async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> 
         "preview": preview,
         "report": None,
     }
+
+
+async def _count_letters_to_post(caller: Caller) -> int | None:
+    if not caller.actor.has(*POSTING_ROLES):
+        return None
+    return (await caller.call(ListLettersToPost(limit=1))).total
 
 
 def _addresses(listing: Listing) -> dict[str, str]:

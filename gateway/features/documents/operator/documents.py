@@ -54,6 +54,13 @@ class NewDocument(Message):
 @router.get("/saker/{case_id}/dokumenter/nytt")
 async def show_new(request: Request, caller: Handler, case_id: str) -> Response:
     """Show the form for adding a document: journal details, shielding and file."""
+    return await new_document_page(request, caller, case_id)
+
+
+async def new_document_page(
+    request: Request, caller: Caller, case_id: str, **more: Any
+) -> Response:
+    """Render that form; `more` can hold its input and a problem."""
     case, bases = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)), caller.call(ListLegalBases())
     )
@@ -64,6 +71,7 @@ async def show_new(request: Request, caller: Handler, case_id: str) -> Response:
         case=case,
         bases=bases.items,
         today=clock.today().isoformat(),
+        **more,
     )
 
 

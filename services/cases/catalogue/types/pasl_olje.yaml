@@ -1,5 +1,5 @@
 code: PASL-OLJE
-version: 4
+version: 5
 order: 70
 class: application
 topic: discharge
@@ -24,8 +24,8 @@ professions: [rorlegger, entreprenor, konsulent]
 manual: /hjelp/paslipp-olje
 deadline: {weeks: =answer_discharge_weeks}
 appeal_weeks: =appeal_weeks
-# Discharge to the public sewer is decided under the pollution regulations, chapter 15.
-appeal_body: county_governor
+# Discharge to the public sewer is decided under the pollution regulations, chapter 15; appeals by section 15-9.
+appeal_body: municipal
 letters: [receipt, deficiency, decision]
 old_names: [Søknad om påslipp av oljeholdig avløpsvann, Søknad om oljeutskiller]
 keywords: [oljeutskiller, verksted, vaskehall, bilvask, bensinstasjon, sandfang, påslipp]
@@ -145,6 +145,50 @@ steps:
         unit: m³/døgn
         label: {nb: Avløpsmengde, nn: Avløpsmengd, en: Discharge}
         help: {nb: Høyeste mengde på et døgn., nn: Høgste mengd på eit døgn., en: The highest quantity in a day.}
+      # Section 15-4. The questions are optional so that clients of earlier versions can still submit.
+      - name: requirements
+        type: choice
+        label:
+          nb: "Skal utslippet følge kravene i forurensningsforskriften § 15-7?"
+          nn: "Skal utsleppet følgje krava i forureiningsforskrifta § 15-7?"
+          en: "Will the discharge meet section 15-7 of the pollution regulations?"
+        help:
+          nb: Høyst 50 mg olje per liter, sandfang og mulighet for prøver. Uten svar er ikke søknaden fullstendig.
+          nn: Høgst 50 mg olje per liter, sandfang og høve til prøver. Utan svar er ikkje søknaden fullstendig.
+          en: At most 50 mg of oil per litre, a sand trap and a way to take samples. The application is not complete without an answer.
+        choices:
+          - {value: meets, label: {nb: "Ja, kravene følges", nn: "Ja, krava blir følgde", en: "Yes, it meets them"}}
+          - {value: departs, label: {nb: "Nei, vi søker om å fravike dem", nn: "Nei, vi søkjer om å fråvike dei", en: "No, we apply to depart from them"}}
+      - name: departure
+        type: long_text
+        required: true
+        max_length: 2000
+        shown_when: {requirements: [departs]}
+        label: {nb: "Hvilke krav, og hvorfor?", nn: "Kva krav, og kvifor?", en: "Which requirements, and why?"}
+        help: {nb: Seksukersfristen gjelder ikke for en slik søknad., nn: Seksvekersfristen gjeld ikkje for ein slik søknad., en: The limit of six weeks does not apply to such an application.}
+      - name: affected_interests
+        type: long_text
+        max_length: 2000
+        required_when: {requirements: [meets, departs]}
+        label: {nb: Interesser som kan bli berørt, nn: Interesser som kan bli råka, en: Interests that may be affected}
+        help:
+          nb: For eksempel drikkevann, friluftsliv eller næring. Skriv «ingen» hvis det ikke er noen.
+          nn: Til dømes drikkevatn, friluftsliv eller næring. Skriv «ingen» om det ikkje er nokon.
+          en: For example drinking water, recreation or businesses. Write "none" if there are none.
+      - name: has_affected_parties
+        type: yes_no
+        required_when: {requirements: [meets, departs]}
+        label: {nb: "Kan naboer eller andre bli særlig berørt?", nn: "Kan naboar eller andre bli særleg råka?", en: "May neighbours or others be particularly affected?"}
+        help:
+          nb: De må varsles, og få minst fire uker til å uttale seg før søknaden sendes.
+          nn: Dei må varslast, og få minst fire veker til å uttale seg før søknaden blir send.
+          en: They must be notified, and have at least four weeks to comment before you apply.
+      - name: neighbours_notified_on
+        type: date
+        required: true
+        shown_when: {has_affected_parties: ["yes"]}
+        label: {nb: Berørte varslet, nn: Råka partar varsla, en: Affected parties notified}
+        help: {nb: Datoen varselet ble sendt., nn: Datoen varselet vart sendt., en: The date the notice was sent.}
 
   - block: parties_step
     intro:
@@ -182,6 +226,13 @@ steps:
           nb: Med utskiller, tilknytningspunkt og alle sluk.
           nn: Med utskiljar, tilknytingspunkt og alle sluk.
           en: With separator, connection point and every drain.
+      - name: neighbour_notice
+        type: attachment
+        kind: ANNET
+        required: true
+        shown_when: {has_affected_parties: ["yes"]}
+        label: {nb: Varsel til berørte og svar, nn: Varsel til råka partar og svar, en: Notice to affected parties and answers}
+        help: {nb: Med kvittering og liste over hvem som er varslet., nn: Med kvittering og liste over kven som er varsla., en: With proof of sending and a list of those notified.}
       - name: emptying_agreement
         type: attachment
         kind: TOMMEAVTALE

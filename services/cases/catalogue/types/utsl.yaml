@@ -1,5 +1,5 @@
 code: UTSL
-version: 6
+version: 7
 order: 80
 class: application
 topic: discharge
@@ -26,7 +26,8 @@ manual: /hjelp/utslipp
 # Forurensningsforskriften chapter 12.
 deadline: {weeks: =answer_outlet_weeks}
 appeal_weeks: =appeal_weeks
-appeal_body: county_governor
+# Section 12-15.
+appeal_body: municipal
 letters: [receipt, deficiency, decision]
 old_names: [Søknad om utslippstillatelse, Søknad om utslipp av sanitært avløpsvann]
 keywords: [minirenseanlegg, infiltrasjon, spredt bebyggelse, hytte, septik, resipient, pe]

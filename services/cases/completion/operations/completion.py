@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import completion_letter, records, surveys
+from services.cases.case import completion_letter, on_behalf, records, step_records, surveys
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
@@ -89,6 +89,7 @@ def _owed(case: GuardedCase, kinds: list[ObjectionKind]) -> OwedDocumentation:
         case=CaseLink(case_id=row.id, number=row.number),
         type_title=row.type_title,
         firm=row.firm,
+        applicant=row.applicant,
         place=row.place,
         completed_on=row.completed_on,
         due_at=row.due_at,
@@ -114,6 +115,7 @@ def _unchecked(
     return UncheckedDocumentation(
         case=CaseLink(case_id=row.id, number=row.number),
         firm=row.firm,
+        applicant=row.applicant,
         place=row.place,
         delivered_at=since,
         parts=[each.label for each in checklist.items if each.status == "delivered"],
@@ -131,7 +133,7 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, NoSuchItem, EmptyDelivery,
     DocumentNotReady.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     case.ensure_open("deliver_item")
     item = _find(case, request.item)
     if not request.document_ids and not request.text:
@@ -244,10 +246,10 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     ChangeTooLate. Raises InvalidRequest for a date before the case was created, for pending orders
     when `orders` is not given, and for a failed trench inspection without a description of the fix.
     """
-    case = LockedCase.load(work, request.case_id)
-    today = local_day(work.now)
-    completed_on = request.completed_on or today
-    ensure_day_of_work(completed_on, today, case.row.created_at, "completed_on")
+    case = on_behalf.load(work, request)
+    today, reported_on = local_day(work.now), local_day(case.received_at)
+    completed_on = request.completed_on or reported_on
+    ensure_day_of_work(completed_on, reported_on, case.row.begun_at, "completed_on")
     row, terms = case.row, case.work_terms
     facts = {"completed_on": completed_on.isoformat(), "reason": request.text}
     row.completed_on, row.lapses_at = completed_on, None
@@ -286,7 +288,7 @@ def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, IntakeFrozen,
     DocumentationIncomplete.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     case.apply("deliver_final_documentation")
     case.row.due_at = None
     case.emit(DocumentationDelivered)
@@ -310,6 +312,7 @@ def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
     _set_deadline(case, answer_within(work.now, case.type.definition.answer_weeks))
     parts = [ReturnedPart(label=each.label, reason=each.reason) for each in returned]
     record = records.of_step(case.last_step, rows=[records.row(p.label, p.reason) for p in parts])
+    record = step_records.with_deadline(record, case.row.due_at)
     case.emit(DocumentationReturned, parts=parts, due_at=case.row.due_at, record=record)
     return case.view()
 

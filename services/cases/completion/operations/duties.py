@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import obligations, records
-from services.cases.case.locked import LockedCase
+from services.cases.case import obligations, on_behalf, records
 from services.cases.contract.events.duties import DutyAnswered
 from services.cases.contract.operations.duties import AnswerDuty, ListDuties
 from services.cases.contract.types.case import CaseView
@@ -25,7 +24,7 @@ def answer_duty(request: AnswerDuty, work: Work) -> CaseView:
     Also allowed after the case has ended. Raises CaseNotFound, NotYourPart, RoleMissing,
     ActionNotOpen, DutyNotFound, DocumentNotReady.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     case.ensure_open("answer_duty")
     duty = obligations.find_open(case, request.duty_id)
     documents.mark_submitted(work, request.case_id, request.document_ids)

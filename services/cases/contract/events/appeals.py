@@ -11,13 +11,15 @@ from services.cases.contract.types.parties import PersonRef
 
 
 class CaseAppealed(SentWithFiles):
-    """The firm appealed the decision; `late` is true if the appeal deadline had passed."""
+    """The decision was appealed; `late` is true if the appeal deadline had passed."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"text"})
     text: str
     received_at: datetime
     appeal_until: datetime | None
     late: bool
+    by_other_party: bool = False
+    """Whether someone other than the applicant appealed, such as the owner in a firm's case."""
     body: Texts | None
 
 

@@ -7,8 +7,15 @@ from typing import Any, ClassVar
 from pydantic import AliasChoices, Field, computed_field
 
 from services.cases.contract.types.enums import Status, Texts, WaitingOn
-from services.cases.contract.types.parties import ClientView, FirmRef, PartyRight, PersonRef
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    ClientView,
+    FirmRef,
+    PartyRight,
+    PersonRef,
+)
 from services.cases.contract.types.records import CaseRecord
+from services.cases.contract.types.registration import Registration
 from services.chassis.messages import Event
 
 
@@ -34,7 +41,9 @@ class CaseEvent(Event):
     customer: str = ""
     """Name of the client in the form; empty in events of earlier releases."""
     addressee: ClientView | None = None
-    """Who gets the letters of a case that has no firm."""
+    """The applicant, if that is a person."""
+    registered: Registration | None = None
+    """Set if staff registered this step on the applicant's behalf."""
     own_reference: str = ""
     """The firm's own reference for the job; empty in events of earlier releases."""
     properties: list[str] = []
@@ -82,9 +91,13 @@ class CaseEvent(Event):
         return self.previous_firms
 
     @property
+    def applicant(self) -> ApplicantView:
+        return ApplicantView.of(self.firm, self.addressee)
+
+    @property
     def correspondent(self) -> str:
-        """The name of the firm, or of the person if the case has no firm."""
-        return self.addressee.name if self.addressee else self.firm.name
+        """Deprecated name of `applicant.name`."""
+        return self.applicant.name
 
 
 class SentWithFiles(CaseEvent):

@@ -31,6 +31,7 @@ class CaseReceived(CaseEvent):
     received_at: datetime
     expected_by: datetime | None
     zone: ZoneView | None
+    is_appeal: bool = False
     summary: list[tuple[Texts, str]]
     """Label and shown value of each answered field, for the receipt; values in bokmål."""
     translations: dict[int, Texts] = {}
@@ -64,4 +65,14 @@ class CaseAssigned(CaseEvent):
 
 
 class CaseWithdrawn(CaseEvent):
-    """The firm withdrew the case."""
+    """The applicant withdrew the case, or staff cancelled its registration."""
+
+    cancelled: bool = False
+
+
+class RegistrationCorrected(CaseEvent):
+    """Staff corrected a person's name, postal address or answers."""
+
+
+class PostingRecorded(CaseEvent):
+    """A letter to a person was marked as sent, or that mark was removed."""

@@ -7,12 +7,12 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.events.appeals import AppealPrepared
-from services.cases.contract.types.moves import FirmMove, StaffMove
+from services.cases.contract.types.moves import ApplicantRequest, FirmMove, StaffMove
 from services.chassis.messages import Lines, Query, staff
 
 
-class AppealDecision(FirmMove):
-    """Appeal a decision (firm). A late appeal is accepted and flagged. Raises NothingToAppeal."""
+class AppealDecision(ApplicantRequest, FirmMove):
+    """Appeal a decision. A late appeal is accepted and flagged. Raises NothingToAppeal."""
 
     action = "appeal"
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
@@ -20,8 +20,8 @@ class AppealDecision(FirmMove):
     document_ids: list[str] = Field(default=[], max_length=20)
 
 
-class WithdrawAppeal(FirmMove):
-    """Withdraw the firm's appeal, leaving the decision in force."""
+class WithdrawAppeal(ApplicantRequest, FirmMove):
+    """Withdraw the applicant's appeal, leaving the decision in force."""
 
     action = "withdraw_appeal"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""

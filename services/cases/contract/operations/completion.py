@@ -15,7 +15,13 @@ from services.cases.contract.types.completion import (
     TakenAt,
     UncheckedDocumentations,
 )
-from services.cases.contract.types.moves import ConfirmsObjections, FirmMove, Judgement, StaffMove
+from services.cases.contract.types.moves import (
+    ApplicantRequest,
+    ConfirmsObjections,
+    FirmMove,
+    Judgement,
+    StaffMove,
+)
 from services.chassis.messages import Command, Lines, Query, firm, staff
 from services.chassis.norway import Day
 
@@ -50,15 +56,12 @@ class ListUncheckedDocumentation(Query[UncheckedDocumentations]):
     limit: int = Field(default=25, ge=1, le=50)
 
 
-class DeliverItem(Command[Checklist]):
-    """Deliver a documentation item as files, text or both (firm). Raises NoSuchItem, EmptyDelivery.
+class DeliverItem(ApplicantRequest, Command[Checklist]):
+    """Deliver a documentation item as files, text or both. Raises NoSuchItem, EmptyDelivery.
 
     Adds to an earlier delivery of the item, unless the utility returned that delivery.
     """
 
-    access = firm(scope="cases:write")
-
-    case_id: str
     item: ItemName
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     document_ids: list[str] = Field(default=[], max_length=20)
@@ -96,7 +99,7 @@ class CheckItem(Command[Checklist]):
     """Whether approving a survey that differs from the permit needs a reason from one side."""
 
 
-class DeliverCompletion(FirmMove):
+class DeliverCompletion(ApplicantRequest, FirmMove):
     """Report the work complete (ferdigmelding). Missing documentation may follow later."""
 
     action = "deliver_completion"
@@ -112,7 +115,7 @@ class DeliverCompletion(FirmMove):
     """
 
 
-class DeliverFinalDocumentation(FirmMove):
+class DeliverFinalDocumentation(ApplicantRequest, FirmMove):
     """Submit the complete final documentation (sluttdokumentasjon).
 
     Raises DocumentationIncomplete.

@@ -20,7 +20,7 @@ from services.cases.contract.types.deficiencies import (
     UnansweredLetters,
 )
 from services.cases.contract.types.enums import Severity
-from services.cases.contract.types.moves import FirmMove, StaffMove
+from services.cases.contract.types.moves import ApplicantRequest, FirmMove, StaffMove
 from services.chassis.messages import Command, Lines, Query, firm, staff
 from services.chassis.norway import Day
 
@@ -89,8 +89,8 @@ class SendLetter(StaffMove):
     """Files to enclose with the letter."""
 
 
-class SupplementCase(FirmMove):
-    """Answer deficiency items, send unrequested material, or both (firm). Raises IntakeFrozen.
+class SupplementCase(ApplicantRequest, FirmMove):
+    """Answer deficiency items, send unrequested material, or both. Raises IntakeFrozen.
 
     The case keeps waiting on the firm while any item is open.
     """

@@ -11,7 +11,7 @@ from services.cases.contract.types.applicant import Applicant
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.drafts import DraftComparison, DraftVersions, PrefilledAnswers
 from services.cases.contract.types.forms import CheckView
-from services.cases.contract.types.moves import FirmMove
+from services.cases.contract.types.moves import ApplicantRequest, FirmMove
 from services.chassis.messages import (
     Command,
     Lines,
@@ -147,8 +147,8 @@ class SubmitCase(FirmMove):
     """Whether to refuse a property that the utility does not serve (field error `outside_area`)."""
 
 
-class WithdrawCase(FirmMove):
-    """Withdraw a submitted case (firm)."""
+class WithdrawCase(ApplicantRequest, FirmMove):
+    """Withdraw a submitted case."""
 
     action = "withdraw"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""

@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.duties import Duties
-from services.cases.contract.types.moves import FirmMove
+from services.cases.contract.types.moves import ApplicantRequest, FirmMove
 from services.chassis.messages import Lines, Query, firm, staff
 
 
@@ -22,8 +22,8 @@ class ListDuties(Query[Duties]):
     limit: int = Field(default=25, ge=1, le=100)
 
 
-class AnswerDuty(FirmMove):
-    """Report a permit obligation as fulfilled (firm); a recurring obligation gets a new due date.
+class AnswerDuty(ApplicantRequest, FirmMove):
+    """Report a permit obligation as fulfilled; a recurring obligation gets a new due date.
 
     Raises DutyNotFound, also if a colleague has already reported it.
     """

@@ -6,7 +6,13 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.cases.contract.types.moves import ConfirmsObjections, FirmMove, Judgement, StaffMove
+from services.cases.contract.types.moves import (
+    ApplicantRequest,
+    ConfirmsObjections,
+    FirmMove,
+    Judgement,
+    StaffMove,
+)
 from services.chassis.messages import Lines
 from services.chassis.norway import Day
 
@@ -59,8 +65,8 @@ class ReopenNotice(StaffMove):
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
-class ReportStart(FirmMove):
-    """Report that the work has started, so that the approval does not lapse (firm)."""
+class ReportStart(ApplicantRequest, FirmMove):
+    """Report that the work has started, so that the approval does not lapse."""
 
     action = "report_start"
     started_on: Day | None = None
@@ -79,3 +85,8 @@ class ExtendCase(StaffMove):
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     sure: bool = False
     """Confirms a date more than twelve weeks after the current deadline."""
+    special_circumstances: bool = False
+    """Confirms circumstances such as conflicting uses, without which a deemed grant does not move.
+
+    The applicant must also be notified before the six weeks end.
+    """

@@ -8,19 +8,17 @@ from pydantic import Field
 
 from services.cases.contract.readers import FIRM_WRITERS, STAFF_READERS
 from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView
+from services.cases.contract.types.moves import ApplicantRequest
 from services.chassis.messages import Command, Lines, OneLine, Query, firm, staff
 from services.chassis.norway import Day
 
 
-class RequestMoreTime(Command[FirmRequestView]):
+class RequestMoreTime(ApplicantRequest, Command[FirmRequestView]):
     """Ask the utility to extend the case's `time_limit` (applicant).
 
     While the request waits, the case is neither closed as unanswered nor lapses.
     """
 
-    access = firm(scope="cases:write")
-
-    case_id: str
     until: Day
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 

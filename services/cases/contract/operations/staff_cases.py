@@ -6,15 +6,18 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
+from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import StaffChannel
+from services.cases.contract.types.moves import StaffMove
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.owners import RepairKind
-from services.chassis.messages import Command, Email, Lines, OneLine, staff
-from services.chassis.norway import Day, Mobile, Property
+from services.cases.contract.types.registration import UnlinkedAppeals
+from services.chassis.messages import Command, Edit, Email, Lines, OneLine, Query, staff
+from services.chassis.norway import Day, Mobile, Property, postal
 
+PostalAddress = postal.PostalAddress
 Name = Annotated[str, Field(min_length=2, max_length=120), OneLine]
-PostalAddress = Annotated[str, Field(min_length=2, max_length=200), OneLine]
 
 
 class RegisterCase(Command[CaseView]):
@@ -29,6 +32,52 @@ class RegisterCase(Command[CaseView]):
     received_on: Day
     """The deadline and the fee count from this day, at most a year ago."""
     values: dict[str, Any]
+    within_area: bool = False
+    """Whether to refuse a property outside the area that the utility serves."""
+
+
+class CorrectRegistration(Edit[CaseView]):
+    """Correct a typing error in a person's case. Omitted details and answers are unchanged.
+
+    Raises ActionNotOpen for a firm's case, and InvalidRequest if nothing changes.
+    """
+
+    access = staff("caseworker", "approver")
+
+    case_id: str
+    name: Name | None = None
+    postal_address: PostalAddress | None = None
+    values: dict[str, Any] = {}
+    """The corrected answers; null removes one."""
+    within_area: bool = False
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+
+
+class CancelRegistration(StaffMove):
+    """Cancel a person's case that was registered by mistake. It gets no fee and no letters."""
+
+    action = "cancel_registration"
+
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+
+
+class ListUnlinkedAppeals(Query[UnlinkedAppeals]):
+    """List the running or successful appeals on paper that have not reached their decision."""
+
+    access = staff(*STAFF_READERS)
+
+
+class LinkAppeal(Command[CaseView]):
+    """Apply an unlinked appeal, as far as it has come, to the decision that it contests.
+
+    Raises ActionNotOpen, NothingToAppeal, and RoleMissing unless an approver applies a success.
+    """
+
+    access = staff("caseworker", "approver")
+
+    case_id: str
+    settled_elsewhere: bool = False
+    """Only take the appeal off the list, and leave the decision as it is."""
 
 
 class SendAdvanceNotice(Command[CaseView]):

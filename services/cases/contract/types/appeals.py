@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from pydantic import Field
+
 from services.cases.contract.types.enums import AppealState, Status, Texts
 from services.cases.contract.types.parties import PersonRef
+from services.cases.contract.types.registration import Appellant
 from services.chassis.messages import Message
 
 
@@ -15,6 +18,8 @@ class AppealView(Message):
     text: str
     document_ids: list[str] = []
     by: PersonRef
+    registered_for: Appellant | None = Field(default=None, exclude_if=lambda whom: whom is None)
+    """Whose appeal it is, if `by` is the member of staff who registered it."""
     received_at: datetime
     appeal_until: datetime | None = None
     """The appeal deadline that applied when the appeal was received."""

@@ -36,6 +36,7 @@ from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.owners import OwnerView, RepairOrder
 from services.cases.contract.types.parties import (
+    ApplicantView,
     CaseLink,
     ClientView,
     FirmRef,
@@ -43,6 +44,7 @@ from services.cases.contract.types.parties import (
     PersonRef,
     Standing,
     ZoneView,
+    firm_as_applicant,
 )
 from services.cases.contract.types.publishing import NewerVersion
 from services.chassis.messages import Message
@@ -69,6 +71,7 @@ class CaseRow(Message):
     status: Status
     waiting_on: WaitingOn = Field(validation_alias=AliasChoices("waiting_on", "ball"))
     firm: FirmRef
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     place: str
     customer: str = ""
     """Name of the client (tiltakshaver) in the form."""
@@ -85,6 +88,8 @@ class CaseRow(Message):
     submitted_at: datetime | None
     expected_by: datetime | None
     due_at: datetime | None
+    deemed_at: datetime | None = None
+    """When the undecided application may count as granted; visible to staff only."""
     updated_at: datetime
     version: int
     urgent: bool = False
@@ -195,7 +200,7 @@ class CaseView(CaseRow):
     requests: list[FirmRequestView] = []
     """Requests for more time or a takeover, newest first; for the applicant and staff only."""
     time_limit: TimeLimit | None = None
-    """The deadline that the applicant can now ask to have extended."""
+    """The deadline that the applicant can now ask to have extended; for the applicant and staff."""
     checklist: Checklist = Checklist(items=[])
     """Documentation required before an approved case can end; empty before approval."""
     orders: list[OrderView] = []
@@ -241,6 +246,12 @@ class CaseView(CaseRow):
     time.
     """
     actions: list[ActionView]
+    applicant_actions: list[ActionView] = []
+    """The applicant's actions, which the caller may register on their behalf; for staff only."""
+    awaits_notice: bool = False
+    """Whether the decision has yet to be posted, so that its appeal period has not begun."""
+    listed_fee_ore: int | None = None
+    """The price with VAT of an application that staff registered; 0 if it has none. For staff."""
     newer: NewerVersion | None = None
     """For a draft whose case type has a newer version: the changes, and the answers an upgrade
     would drop.

@@ -10,7 +10,13 @@ from pydantic import Field
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import ItemStatus, OrderKind, Texts
 from services.cases.contract.types.objections import ObjectionKind
-from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    CaseLink,
+    FirmRef,
+    PersonRef,
+    firm_as_applicant,
+)
 from services.chassis.messages import Lines, Message
 from services.chassis.messages.photos import Taken
 
@@ -131,6 +137,7 @@ class OwedDocumentation(Message):
     case: CaseLink
     type_title: Texts
     firm: FirmRef
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     place: str
     completed_on: date | None
     due_at: datetime | None
@@ -152,6 +159,7 @@ class UncheckedDocumentation(Message):
 
     case: CaseLink
     firm: FirmRef
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     place: str
     delivered_at: datetime
     """Delivery time of the oldest unreviewed item."""

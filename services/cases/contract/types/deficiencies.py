@@ -8,7 +8,12 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from services.cases.contract.types.enums import DeficiencyReason, Severity, Texts
-from services.cases.contract.types.parties import FirmRef, PersonRef
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    FirmRef,
+    PersonRef,
+    firm_as_applicant,
+)
 from services.chassis.messages import Lines, Message
 
 ItemCode = Literal[
@@ -150,6 +155,7 @@ class UnansweredRow(Message):
     title: str
     place: str
     firm: FirmRef
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     caseworker: PersonRef | None
     letter: int
     open_items: int

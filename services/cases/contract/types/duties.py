@@ -10,7 +10,13 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from services.cases.contract.types.enums import Texts
-from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    CaseLink,
+    FirmRef,
+    PersonRef,
+    firm_as_applicant,
+)
 from services.chassis.messages import Message
 
 DutyCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
@@ -47,6 +53,7 @@ class DutyView(Message):
     duty_id: str
     case: CaseLink
     firm: FirmRef
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     place: str
     code: str
     label: Texts

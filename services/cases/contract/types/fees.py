@@ -83,6 +83,8 @@ class InvoiceLine(Fee):
     order_number: str
     firm_name: str
     firm_orgnr: str
+    postal_address: str = ""
+    """The payer's address if the payer is a person, whose name is then in `firm_name`."""
     client: str
     property: str
     kommunenr: str = ""

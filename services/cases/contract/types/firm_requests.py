@@ -5,7 +5,14 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Literal
 
-from services.cases.contract.types.parties import FirmRef, PersonRef
+from pydantic import Field
+
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    FirmRef,
+    PersonRef,
+    firm_as_applicant,
+)
 from services.chassis.messages import Message
 
 TimeLimitKind = Literal["letter", "permit"]
@@ -37,6 +44,8 @@ class FirmRequestView(Message):
     place: str
     firm: FirmRef
     """The firm that made the request."""
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
+    """Who made the request: that firm, or the person whose case it is."""
     asked_by: PersonRef
     asked_at: datetime
     reason: str

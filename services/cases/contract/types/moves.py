@@ -9,7 +9,9 @@ from pydantic import AwareDatetime, Field
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.orders import OrderView
-from services.chassis.messages import Command, firm, staff
+from services.cases.contract.types.registration import Registration
+from services.chassis.messages import Command, Message, firm, staff
+from services.chassis.messages.access import AccessPolicy
 
 
 class Move(Command[CaseView]):
@@ -30,6 +32,16 @@ class FirmMove(Move):
     """Base class of case actions performed by a firm."""
 
     access = firm(scope="cases:write")
+
+
+class ApplicantRequest(Message):
+    """Base class of what an applicant can send, and staff can register on their behalf."""
+
+    access: ClassVar[AccessPolicy] = firm(scope="cases:write") | staff("caseworker", "approver")
+
+    case_id: str
+    registered: Registration | None = None
+    """Required from staff, and not accepted from a firm."""
 
 
 class OrderAction(Command[OrderView]):

@@ -46,6 +46,8 @@ class OwnerDecision(Message):
     conditions: list[str] = []
     legal_basis: str
     appeal_until: datetime | None
+    """The applicant's deadline. The owner's runs from when they learn of the decision."""
+    appeal_weeks: int | None = None
     appeal_body: Texts | None
 
 

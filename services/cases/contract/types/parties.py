@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
@@ -57,6 +57,36 @@ class ClientView(Message):
     address: str = ""
     email: str = ""
     mobile: str = ""
+
+
+class ApplicantView(Message):
+    """Who a case belongs to: a firm, or a person who has no account and gets letters by post."""
+
+    kind: Literal["firm", "person"]
+    name: str
+    orgnr: str = ""
+    postal_address: str = ""
+    """Set only for a person."""
+
+    @classmethod
+    def of(cls, firm: FirmRef, addressee: ClientView | None = None) -> ApplicantView:
+        """Return the person to whom the case's letters are addressed, or else its firm."""
+        if addressee:
+            return cls(kind="person", name=addressee.name, postal_address=addressee.address)
+        return cls(kind="firm", name=firm.name, orgnr=firm.orgnr)
+
+    @property
+    def is_person(self) -> bool:
+        return self.kind == "person"
+
+
+def firm_as_applicant(fields: dict[str, Any]) -> ApplicantView:
+    """Return the default `applicant` of a view, which snapshots from earlier releases lack."""
+    return ApplicantView.of(fields.get("firm", NO_FIRM))
+
+
+NO_FIRM = FirmRef(firm_id="", name="Uten foretak", orgnr="")
+"""The `firm` of a person's case. It is written to the audit log, so it does not name the person."""
 
 
 class FirmPeople(Message):

@@ -5,9 +5,16 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Literal
 
+from pydantic import Field
+
 from services.cases.contract.types.enums import ItemStatus, OrderKind, OrderStatus, Status, Texts
 from services.cases.contract.types.map import LineString, Polygon
-from services.cases.contract.types.parties import CaseLink, FirmRef
+from services.cases.contract.types.parties import (
+    ApplicantView,
+    CaseLink,
+    FirmRef,
+    firm_as_applicant,
+)
 from services.chassis.messages import Message
 from services.chassis.norway import Latitude, Longitude
 
@@ -34,6 +41,7 @@ class PropertyCase(Message):
     noted: bool
     """Whether the status `approved` means that a notice was accepted, without a decision."""
     firm: FirmRef
+    applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     created_at: datetime
     submitted_at: datetime | None
     decided_at: datetime | None

@@ -42,6 +42,8 @@ class QueueCounts(Message):
     """Permit obligations that are overdue."""
     time_requests: int = 0
     """Waiting requests for more time."""
+    unlinked_appeals: int = 0
+    """Appeals on paper that have not reached their decision."""
 
 
 class QueueColumns(Message):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Literal
 
 from pydantic import Field
@@ -13,6 +13,7 @@ from services.chassis.messages import Message
 StepSubject = Literal[
     "reopen_notice",
     "transfer",
+    "attach_firm",
     "ask_for_new_application",
     "extend",
     "set_answer_date",
@@ -35,6 +36,8 @@ StepSubject = Literal[
     "owner_signed",
 ]
 """The timeline's actions that are published in `CaseEvent.steps`."""
+ReminderSubject = Literal["remind", "remind_of_documentation", "remind_of_duty", "warn_of_lapse"]
+"""Reminders. A firm gets them as messages; to a person they are letters, and so records."""
 RecordSubject = Literal[
     "application",
     "answer",
@@ -58,7 +61,10 @@ RecordSubject = Literal[
     "send_on_appeal",
     "overturn_decision",
     "uphold_decision",
+    "cancel_registration",
+    "correct_registration",
     StepSubject,
+    ReminderSubject,
     "opinion",
     "notes",
 ]
@@ -73,6 +79,10 @@ class CaseRecord(Message):
     subject: RecordSubject
     incoming: bool
     at: datetime
+    received_on: date | None = Field(default=None, exclude_if=lambda day: day is None)
+    """The day of receipt, if `by` is the member of staff who registered it at the time `at`."""
+    from_other_party: bool = Field(default=False, exclude_if=lambda is_other: not is_other)
+    """Whether the sender is a party other than the applicant and the firms."""
     by: str = ""
     """The author's name; empty if the portal acted by itself."""
     firm_id: str = ""
@@ -94,4 +104,4 @@ class CaseRecord(Message):
     @property
     def internal(self) -> bool:
         """Whether the record is for staff only."""
-        return self.subject in ("opinion", "notes")
+        return self.subject in ("opinion", "notes", "cancel_registration", "correct_registration")

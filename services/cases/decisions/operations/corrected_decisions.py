@@ -47,6 +47,8 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
     ensure_is_correction(before, after)
     case.apply("correct_decision", facts={"reason": request.reason})
     case.row.decision = after
+    if request.appeal_anew:
+        case.start_appeal_period()
     case.emit(
         DecisionCorrected,
         **after.model_dump(
@@ -67,7 +69,7 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
         reason=request.reason,
         appeal_anew=request.appeal_anew,
         appeal_weeks=terms.appeal_weeks,
-        appeal_body=terms.appeal_body,
+        appeal_body=case.appeal_body,
         client=case.type.client(case.row.form),
     )
     return case.view()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any, Literal
 
 from services.cases.case import letter_summary
@@ -10,6 +11,7 @@ from services.cases.case.objections import (
     ensure_confirmed,
 )
 from services.cases.case.texts import TextsForCase
+from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.events.decisions import (
     DecisionProposed,
     DecisionRecorded,
@@ -140,9 +142,10 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
         work.record("decided_alone", chain=f"case:{row.id}", facts={"outcome": outcome})
     row.decision = decision
+    case.start_appeal_period()
     row.proposal = row.interim_due_at = row.appeal = None
     if outcome in APPROVED:
-        row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)
+        row.lapses_at = _lapses_at(case)
     case.emit(
         DecisionRecorded,
         **_terms(case, outcome),
@@ -169,13 +172,21 @@ def _terms(case: LockedCase, outcome: str) -> dict[str, Any]:
     """Return the event fields common to all decisions: summary, date, appeal terms and client."""
     terms, now = case.type.definition, case.work.now
     return {
-        **letter_summary.of_decision(case, outcome, lapses_at(now, terms.lapse_years)),
+        **letter_summary.of_decision(case, outcome, _lapses_at(case)),
         "decided_at": now,
         "appeal_until": appeal_until(now, terms.appeal_weeks),
         "appeal_weeks": terms.appeal_weeks,
-        "appeal_body": terms.appeal_body,
+        "appeal_body": case.appeal_body,
         "client": case.type.client(case.row.form),
     }
+
+
+def _lapses_at(case: LockedCase) -> datetime | None:
+    """Return when an approval that is given now lapses, unless the work has started."""
+    row, since = case.row, case.work.now
+    if row.type in statutory_types().lapse_from_application:
+        since = row.complete_at or since
+    return lapses_at(since, case.type.definition.lapse_years)
 
 
 def _legal_basis(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import completion_letter, records, repair_orders, surveys
+from services.cases.case import completion_letter, on_behalf, records, repair_orders, surveys
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
@@ -152,10 +152,10 @@ def report_start(request: ReportStart, work: Work) -> CaseView:
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, DateAhead, and InvalidRequest for
     a date before the case was created.
     """
-    case = LockedCase.load(work, request.case_id)
-    today = local_day(work.now)
-    started_on = request.started_on or today
-    ensure_day_of_work(started_on, today, case.row.created_at, "started_on")
+    case = on_behalf.load(work, request)
+    reported_on = local_day(case.received_at)
+    started_on = request.started_on or reported_on
+    ensure_day_of_work(started_on, reported_on, case.row.begun_at, "started_on")
     case.apply("report_start", facts={"started_on": started_on.isoformat()})
     case.row.started_at, case.row.lapses_at = start_of_day(started_on), None
     case.emit(WorkStarted)
@@ -175,7 +175,7 @@ def extend_case(request: ExtendCase, work: Work) -> CaseView:
     if request.until > (known + FAR_AHEAD).date() and not request.sure:
         raise InvalidRequest(errors=[FieldError(field="until", code="far_ahead")])
     rule = case.type.definition.deadline
-    ends = clocks.extend(work, case.row, rule, request.until, request.reason)
+    ends = clocks.extend(work, case.row, rule, request)
     if ends is None:
         raise BadExtension(errors=[FieldError(field="until", code="date_not_later")])
     case.emit(CaseExtended, expected_by=ends, reason=request.reason)

@@ -53,6 +53,7 @@ def add_to_letter(request: AddToLetter, work: Work) -> CaseView:
         due_at = deficiency_letters.due_at(case, request.due_on)
         letter.asked_due_at = due_at if request.due_on else max(letter.asked_due_at, due_at)
         letter.due_at = freezes.move_out_of_freezes(session, case.row.utility, letter.asked_due_at)
+    letter.unposted, letter.posting_delay = case.row.applicant.is_person, 0
     numbers = [item.number for item in added]
     facts = {"letter": letter.number, "items": numbers, "due_at": letter.due_at.isoformat()}
     case.apply("add_to_letter", facts={**facts, "document_ids": files})

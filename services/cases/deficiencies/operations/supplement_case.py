@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from services.cases.case import records
+from services.cases.case import on_behalf, records
 from services.cases.case.locked import LockedCase
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.errors import AlreadyAnswered, EmptyAnswer, InvalidForm, UnknownItem
@@ -27,12 +27,13 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     ActionNotOpen, IntakeFrozen, UnknownItem, EmptyAnswer, AlreadyAnswered, DocumentNotReady, and
     InvalidForm for an invalid field value.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     case.ensure_open("supplement")
-    if not request.answers and not request.text and not request.document_ids:
+    scans = request.registered.document_ids if request.registered else []
+    if not (request.answers or request.text or request.document_ids or scans):
         raise EmptyAnswer(errors=[FieldError(field="text", code="required")])
     files = [*(each for answer in request.answers for each in answer.document_ids)]
-    files = list(dict.fromkeys([*files, *request.document_ids]))
+    files = list(dict.fromkeys([*files, *request.document_ids, *scans]))
     documents.mark_submitted(work, request.case_id, files)
     letter, answered, replaced, outcome = _answer_letter(case, request.answers)
     facts: dict[str, Any] = {
@@ -55,13 +56,16 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         text=request.text,
         beside=[each for each in files if each not in in_form],
     )
+    record = records.of_supplement(sent, case.type, answered, files)
+    if request.registered:
+        record = record.model_copy(update={"received_on": request.registered.received_on})
     case.emit(
         SupplementSent,
         letter=letter,
         complete=outcome == "complete",
         document_ids=files,
         replaced=replaced,
-        record=records.of_supplement(sent, case.type, answered, files),
+        record=record,
     )
     return case.view()
 
@@ -78,6 +82,8 @@ def _answer_letter(
         return 0, [], {}, "free"
     letter = letters.find_open(case.work.session, case.row.id)
     items = letters.list_items(case.work.session, letter) if letter else []
+    if letter:
+        on_behalf.ensure_received_after(case, letter.sent_at, "received_before_letter")
     by_id = {item.id: item for item in items if item.state in {"open", "answered"}}
     _ensure_not_answered_meanwhile(by_id, answers)
     form, replaced = dict(case.row.form), dict[str, str]()

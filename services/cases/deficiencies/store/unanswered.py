@@ -49,6 +49,7 @@ def _row(
         title=case.title,
         place=case.place,
         firm=case.firm,
+        applicant=case.applicant,
         caseworker=case.caseworker,
         letter=letter.number,
         open_items=open_items,

@@ -17,7 +17,9 @@ SENDING_ON = ("handles_cases", "appeal_here", "appeal_admitted")
 OVERTURNING = ("is_approver", "appeal_admitted")
 
 
-def _restore_status(action: str, by: By, guards: tuple[str, ...]) -> tuple[Transition, ...]:
+def _restore_status(
+    statuses: tuple[Status, ...], action: str, by: By, guards: tuple[str, ...]
+) -> tuple[Transition, ...]:
     """Build the transitions that return a case to its status before the appeal, leaving the
     decision in force.
     """
@@ -33,7 +35,7 @@ def _restore_status(action: str, by: By, guards: tuple[str, ...]) -> tuple[Trans
             clock="stop",
             optional=by == "firm",
         )
-        for status in APPEALABLE
+        for status in statuses
     )
 
 
@@ -49,49 +51,56 @@ def _staff(
     return Transition(action, (source,), target, "staff", emits, guards=guards, clock=clock)
 
 
-APPEAL_ON_CASE: tuple[Transition, ...] = (
-    Transition(
-        "appeal",
-        APPEALABLE,
-        "appealed",
-        "firm",
-        "CaseAppealed",
-        guards=("may_write", "may_appeal"),
-        clock="start",
-        optional=True,
-    ),
-    *_restore_status("withdraw_appeal", "firm", ("may_write", "appeal_here_alone")),
-    *_restore_status("reject_appeal", "staff", ("is_approver", "appeal_here_alone", "appeal_here")),
-    *_restore_status(
-        "uphold_decision", "staff", ("handles_cases", "appeal_here_alone", "appeal_sent_on")
-    ),
-    _staff("admit_appeal", "appealed", None, ("is_approver", "appeal_late")),
-    _staff(
-        "prepare_appeal",
-        "appealed",
-        None,
-        ("appeal_here_alone", *SENDING_ON),
-        emits="AppealPrepared",
-    ),
-    _staff(
-        "send_on_appeal",
-        "appealed",
-        None,
-        ("appeal_here_alone", *SENDING_ON, "appeal_prepared"),
-        "release",
-    ),
-    _staff(
-        "overturn_decision",
-        "appealed",
-        "in_progress",
-        ("appeal_here_alone", *OVERTURNING),
-        "start",
-    ),
-)
-"""Appeal transitions on a case decided in the portal.
+def appeal_on_case(*sources: Status) -> tuple[Transition, ...]:
+    """Build the appeal transitions of a case whose decision can be appealed in `sources`.
 
-An appeal submitted as a separate case is handled there, except for admitting it.
-"""
+    An appeal submitted as a separate case is handled there, except for admitting it.
+    """
+    return (
+        Transition(
+            "appeal",
+            sources,
+            "appealed",
+            "firm",
+            "CaseAppealed",
+            guards=("may_write", "may_appeal"),
+            clock="start",
+            optional=True,
+        ),
+        *_restore_status(sources, "withdraw_appeal", "firm", ("may_write", "appeal_here_alone")),
+        *_restore_status(
+            sources, "reject_appeal", "staff", ("is_approver", "appeal_here_alone", "appeal_here")
+        ),
+        *_restore_status(
+            sources,
+            "uphold_decision",
+            "staff",
+            ("handles_cases", "appeal_here_alone", "appeal_sent_on"),
+        ),
+        _staff("admit_appeal", "appealed", None, ("is_approver", "appeal_late")),
+        _staff(
+            "prepare_appeal",
+            "appealed",
+            None,
+            ("appeal_here_alone", *SENDING_ON),
+            emits="AppealPrepared",
+        ),
+        _staff(
+            "send_on_appeal",
+            "appealed",
+            None,
+            ("appeal_here_alone", *SENDING_ON, "appeal_prepared"),
+            "release",
+        ),
+        _staff(
+            "overturn_decision",
+            "appealed",
+            "in_progress",
+            ("appeal_here_alone", *OVERTURNING),
+            "start",
+        ),
+    )
+
 
 APPEAL_AS_CASE: tuple[Transition, ...] = (
     _staff("prepare_appeal", "in_progress", None, SENDING_ON, emits="AppealPrepared"),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.cases.contract.types.enums import Status
 from services.cases.domain.transitions.base import BUILDING, DECIDED, HANDLED, Transition
 from services.cases.domain.transitions.deficiency import reject_document, supplement_unrequested
-from services.cases.domain.transitions.intake import reassign, withdraw
+from services.cases.domain.transitions.intake import cancel_registration, reassign, withdraw
 
 
 def delay_transitions(*sources: Status) -> tuple[Transition, ...]:
@@ -81,6 +81,7 @@ DECISION: tuple[Transition, ...] = (
     supplement_unrequested("awaiting_approval"),
     *delay_transitions(*HANDLED, "awaiting_approval"),
     withdraw("awaiting_approval"),
+    cancel_registration("awaiting_approval"),
 )
 
 STATEMENT: tuple[Transition, ...] = (

@@ -45,6 +45,7 @@ def intake(guards: tuple[str, ...] = SUBMIT_GUARDS) -> tuple[Transition, ...]:
         ),
         reassign("in_progress", "information_requested", "supplemented"),
         withdraw(*OPEN),
+        cancel_registration("received", "in_progress", "information_requested", "supplemented"),
         Transition(
             "expire",
             ("draft",),
@@ -75,4 +76,19 @@ def withdraw(*sources: Status) -> Transition:
         guards=("may_write",),
         clock="stop",
         optional=True,
+    )
+
+
+def cancel_registration(*sources: Status) -> Transition:
+    """Build the transition by which staff cancel a person's case that should not exist."""
+    return Transition(
+        "cancel_registration",
+        sources,
+        "withdrawn",
+        "staff",
+        "CaseWithdrawn",
+        guards=("handles_cases", "is_persons"),
+        clock="stop",
+        optional=True,
+        internal=True,
     )

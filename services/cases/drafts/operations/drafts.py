@@ -7,9 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.appeals.steps import handle_on_appealed_case
-from services.cases.case import answer_warnings, records
-from services.cases.case.locked import LockedCase
+from services.cases.case import answer_warnings, on_behalf
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.prefill import prefill
@@ -34,13 +32,13 @@ from services.cases.contract.types.drafts import (
     FieldConflict,
 )
 from services.cases.contract.types.forms import CheckView
-from services.cases.deficiencies import letter
 from services.cases.domain.draft_history import form_before, form_on_page, group_into_versions
 from services.cases.domain.fees import case_item
 from services.cases.domain.merging import merge
 from services.cases.domain.submissions import without_files
 from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.store import find_duplicates
+from services.cases.drafts.withdrawal import withdraw
 from services.cases.model import DraftChange
 from services.cases.store import case_types, documents, drafts, fees
 from services.chassis.db.work import Work
@@ -206,23 +204,8 @@ def withdraw_case(request: WithdrawCase, work: Work) -> CaseView:
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen.
     """
-    case = LockedCase.load(work, request.case_id)
-    case.row.asked_at = None  # an open question no longer needs an answer
-    case.apply("withdraw", facts={"reason": request.reason})
-    letter.close(case)
-    case.row.due_at = case.row.proposal = case.row.interim_due_at = None
-    if case.row.submitted_at is None:
-        case.erase_draft()
-    record = records.of_step(case.last_step) if case.row.submitted_at else None
-    case.emit(CaseWithdrawn, record=record)
-    handle_on_appealed_case(
-        case,
-        "withdraw_appeal",
-        "withdrawn",
-        request.reason,
-        state="withdrawn",
-        settled_at=work.now,
-    )
+    case = on_behalf.load(work, request)
+    withdraw(case, "withdraw", request.reason)
     return case.view()
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
+from services.cases.case import on_behalf
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.firm_requests import TimeRequested
@@ -30,7 +31,7 @@ def request_more_time(request: RequestMoreTime, work: Work) -> FirmRequestView:
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, AlreadyRequested, InvalidRequest.
     """
-    case = LockedCase.load(work, request.case_id)
+    case = on_behalf.load(work, request)
     case.ensure_applicant()
     limit = _time_limit(case.row)
     if time_limits.is_already_requested(limit, firm_requests.list_of_case(work, case.row)):

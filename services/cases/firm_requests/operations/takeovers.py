@@ -21,6 +21,7 @@ from services.cases.model import Case
 from services.cases.parties import transfer
 from services.cases.store import firm_requests, identity
 from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
 
 
 def request_takeover(request: RequestTakeover, work: Work) -> FirmRequestView:
@@ -28,7 +29,7 @@ def request_takeover(request: RequestTakeover, work: Work) -> FirmRequestView:
 
     The system is the actor in the case's history and audit log, whose entries would otherwise show
     the case in the caller's own activity list. Raises FirmNotApproved, TooManyTakeovers,
-    NoMatchingCase, FirmCannotTakePart, AlreadyRequested.
+    NoMatchingCase, FirmCannotTakePart, AlreadyRequested, and InvalidRequest for a person's case.
     """
     actor = work.actor
     if not actor.firm_approved or identity.is_firm_stopped(
@@ -40,6 +41,8 @@ def request_takeover(request: RequestTakeover, work: Work) -> FirmRequestView:
     if row is None or not _matches(work, row, request.proof):
         raise NoMatchingCase
     work.session.refresh(row, with_for_update=True)
+    if row.applicant.is_person:  # nobody could answer in the portal
+        raise InvalidRequest(errors=[FieldError(field="number", code="case_without_firm")])
     case = lock_as_system(work, row)
     firm = transfer.eligible_firm(case, actor.firm_orgnr)
     if any(_blocks(each, work) for each in firm_requests.list_of_case(work, row)):

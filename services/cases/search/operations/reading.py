@@ -50,6 +50,9 @@ def _view(work: Work, case_id: str) -> CaseView:
         previous = previous_firms.get(work, case_id)
         return shown_to(work.actor, previous.withheld, previous.view())
     view = VisibleCase(work, row).view()
+    if row.is_registered and work.actor.audience == "operator":
+        fee = fees.of_case(work.session, row)
+        view = view.model_copy(update={"listed_fee_ore": fee.total_ore if fee else 0})
     if row.status in {"draft", *BEING_HANDLED}:
         return view
     return view.model_copy(update={"charged_ore": fees.charged(work, [row.id]).get(row.id, 0)})

@@ -14,7 +14,7 @@ from services.cases.contract.types.queue import MAX_TOTAL, QueueCounts
 from services.cases.domain.transitions.base import APPROVED, BUILDING
 from services.cases.domain.zones import FALLBACK
 from services.cases.model import Case, DeliveredItem, Duty, FirmRequest, Letter
-from services.cases.store import filters
+from services.cases.store import filters, paper_appeals
 from services.cases.store.access import visible_to
 from services.cases.store.firm_requests import FOR_TIME, is_waiting
 from services.chassis.db.planned import planned_with_constants
@@ -30,7 +30,7 @@ def count(work: Work) -> QueueCounts:
     actor = work.actor
     values = {"utility": actor.utility, "me": actor.user_id, "now": work.now}
     found = dict(work.session.execute(_statement(), values).one()._mapping)
-    to_handle = found.pop("to_handle")
+    to_handle = found.pop("to_handle") + found.pop("to_watch")
     to_approve = found["awaiting_approval"] - found.pop("own_proposals")
     my_turn = to_handle * actor.has("caseworker") + to_approve * actor.has("approver")
     return QueueCounts(my_turn=my_turn, **found)
@@ -50,6 +50,7 @@ def _statement() -> Executable:
         "waiting_on_firm": Case.waiting_on == "firm",
     }
     lists = {
+        "to_watch": select(Case.id).where(_VISIBLE, filters.to_watch(_ME)),
         "own_proposals": select(Case.id).where(
             _VISIBLE, proposed, filters.PROPOSER == _ME, ~filters.DECIDED_ALONE
         ),
@@ -58,6 +59,7 @@ def _statement() -> Executable:
         "unchecked_documentation": _unchecked_documentation(),
         "overdue_duties": _overdue_duties(),
         "time_requests": _time_requests(),
+        "unlinked_appeals": paper_appeals.unlinked(_UTILITY).with_only_columns(Case.id),
     }
     # The tabs share one index-only scan of `ix_case_queue_counts`.
     counts = select(

@@ -82,6 +82,8 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     sent_in = document_id in case.type.attachments(row.form) or letters.is_answered_with(
         work.session, row.id, document_id
     )
+    if event.direction == "outgoing":  # a scan: the applicant cannot replace it
+        return
     if not sent_in or letters.asks_to_replace(work.session, row.id, document_id):
         return
     if lifecycle.is_open(case.context, "reject_document"):

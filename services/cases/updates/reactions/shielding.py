@@ -53,7 +53,8 @@ def _answers(case: LockedCase, sources: list[str]) -> tuple[dict[str, list[Any]]
     before: dict[str, Any] = {}
     client = False
     for sent in submissions.list_versions(case.work.session, case.row.id):
-        if ("application" if sent.version == 1 else f"submission:{sent.version}") in sources:
+        is_application = sent.version == 1 or sent.corrects
+        if ("application" if is_application else f"submission:{sent.version}") in sources:
             client |= kind.client(sent.form) != kind.client(before)
             for name, value in sent.form.items():
                 if name not in remaining and value != before.get(name):

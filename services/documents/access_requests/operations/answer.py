@@ -91,6 +91,7 @@ def _compose(
     return compose_answer(
         views.view_of(row, reviewed, work.now),
         note,
+        letterhead=utility.letterhead if utility else None,
         sender=utility.name if utility else "",
         signed_by=work.actor.name,
         at=work.now,

@@ -33,7 +33,8 @@ def add_entries(session: Session, now: datetime) -> int:
     behind = session.execute(
         select(ArchiveSettings, JournalCounter.year, JournalCounter.last)
         .join(JournalCounter, JournalCounter.utility == ArchiveSettings.utility)
-        .where(JournalCounter.year >= func.extract("year", ArchiveSettings.since))
+        # Release 0.4 could number an application on paper in the year before it was journalled.
+        .where(JournalCounter.year >= func.extract("year", ArchiveSettings.since) - 1)
         .where(JournalCounter.last > mark)
         .order_by(JournalCounter.year)
         .with_for_update(of=ArchiveSettings, skip_locked=True)

@@ -20,7 +20,7 @@ from services.documents.contract.operations import (
 )
 from services.documents.contract.parts import MOST_PHOTO_BYTES, part_count
 from services.documents.contract.roles import SHIELDING_ROLES
-from services.documents.contract.types import DocumentView, Entry, UploadView
+from services.documents.contract.types import SCAN, DocumentView, Entry, UploadView
 from services.documents.files.intake import create_upload, quarantine
 from services.documents.files.rules import anonymous_quota, case_rules
 from services.documents.files.store import uploads
@@ -37,7 +37,9 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
     case = cases.find(work.session, work.actor, request.case_id)
     if not is_case(case.case_id):
         raise RoleMissing
-    if not (request.entry and request.entry.redacts):  # access is also requested in closed cases
+    if request.answers == SCAN and not request.entry and work.actor.audience == "operator":
+        work.actor.ensure_role(*case_rules.STAFF_ROLES)  # a closed case can still be appealed
+    elif not (request.entry and request.entry.redacts):  # access is also requested in closed cases
         case_rules.ensure_may_upload(
             work.actor, case.status, case.waiting_on, duties_open=case.duties_open
         )

@@ -17,11 +17,13 @@ WITH added AS (
     INSERT INTO document (
         id, utility, case_id, journal_type, firm_id, filename, title, dated_on, kind, record,
         source, correspondent, uploader_id, uploader_name, created_at, sent_at, state, size,
-        media_type, inspected_at, attempts, leased_until, shielding_revision)
+        media_type, inspected_at, attempts, leased_until, shielding_revision, received_on,
+        private_party, posting)
     VALUES (
         %(id)s, %(utility)s, %(case_id)s, %(journal_type)s, %(firm_id)s, %(filename)s, %(title)s,
         %(dated_on)s, %(kind)s, %(record)s, %(source)s, %(correspondent)s, '', %(by)s, %(at)s,
-        %(at)s, 'accepted', 0, 'application/pdf', %(at)s, 0, %(at)s, 0)
+        %(at)s, 'accepted', 0, 'application/pdf', %(at)s, 0, %(at)s, 0, %(received_on)s,
+        %(private_party)s, %(posting)s)
     ON CONFLICT (case_id, source) WHERE source IS NOT NULL DO NOTHING RETURNING id, utility
 )
 INSERT INTO record_sheet SELECT id, utility, %(sheet)s::jsonb FROM added RETURNING document_id
@@ -30,6 +32,7 @@ INSERT INTO record_sheet SELECT id, utility, %(sheet)s::jsonb FROM added RETURNI
 
 def add(session: Session, *, sheet: dict[str, Any], **values: Any) -> bool:
     """Insert an unnumbered entry. Return False if the case has one from the same source."""
+    values = {"received_on": None, "private_party": False, "posting": None, **values}
     return bool(
         run_planned(session, _ADD, {**values, "sheet": json.dumps(sheet, ensure_ascii=False)})
     )

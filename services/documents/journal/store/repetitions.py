@@ -32,17 +32,30 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> lis
     case_id, is_other = entry.case_id, Document.id != entry.id
     is_name_secret = entry.filename not in _names(session, case_id, is_other, _shown(scope))
     own = _generated(session, case_id, ~is_other).get(entry)
-    return [
+    found = [
         row
         for row, text in _generated(session, case_id, shown_to_firms() & is_other).items()
         if (own and text.repeats(own))
         or (is_name_secret and names_file(text.content, entry.filename))
     ]
+    if _identifies_person(entry):
+        found += _list(session, case_id, Document.private_party.is_(True), is_other)
+    return list(dict.fromkeys(found))
+
+
+def _identifies_person(entry: Document) -> bool:
+    """Return whether the entry is the application of a person, whom their other entries name."""
+    return entry.record == "application" and entry.private_party
+
+
+def _list(session: Session, case_id: str, *which: ColumnElement[bool]) -> Sequence[Document]:
+    query = select(Document).where(Document.case_id == case_id, *which)
+    return session.scalars(query.order_by(Document.created_at, Document.id)).all()
 
 
 def list_dependent(session: Session, case_id: str) -> list[Document]:
     """List the documents whose shielding, or its scope, is due to an entry that they reveal."""
-    return list(_generated(session, case_id, _shielded(or_(Shielding.along, Shielding.widened))))
+    return list(_list(session, case_id, _shielded(or_(Shielding.along, Shielding.widened))))
 
 
 def has_shielding(session: Session, case_id: str) -> bool:
@@ -71,8 +84,6 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
     ).all()
     ids = [row.id, *(entry.id for entry, _ in shielded)]
     texts = _generated(session, row.case_id, Document.id.in_(ids)) if shielded else {}
-    if row not in texts:
-        return None
     scopes: tuple[ShieldScope, ...] = ("party", "public")
     for scope in scopes:
         reaching = {
@@ -81,8 +92,11 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
             if scope == "public" or (each.scope == "party" and not each.widened)
         }
         for entry, terms in reaching.items():
-            if entry in texts and texts[row].repeats(texts[entry]):
+            repeats = row in texts and entry in texts and texts[row].repeats(texts[entry])
+            if repeats or (row.private_party and _identifies_person(entry)):
                 return Cause(terms, is_repeated=True)
+        if row not in texts:
+            continue
         shown = _names(session, row.case_id, _shown(scope))
         for entry, terms in reaching.items():
             if entry.filename not in shown and names_file(texts[row].content, entry.filename):

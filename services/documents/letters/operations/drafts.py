@@ -57,7 +57,8 @@ def _compose(work: Work, content: LetterContent, firm_id: str) -> Letter:
     language, sender = letters.language_and_sender(work.session, firm_id, work.actor.utility)
     language = content.language or language
     wording = wording_at(work.session, work.actor.utility, content.kind, language, work.now)
-    return compose(content, language, sender, wording)
+    letterhead = letters.letterhead_of(work.session, work.actor.utility)
+    return compose(content, language, sender, wording, letterhead)
 
 
 def _as_pdf(letter: Letter) -> LetterPreview:

@@ -8,7 +8,7 @@ from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.events.drafts import FilesRemoved
 from services.cases.contract.events.journal import JournalRestated
 from services.cases.contract.events.legacy_cases import LegacyCasesBrought
-from services.cases.contract.events.life import CaseReceived
+from services.cases.contract.events.life import CaseReceived, CaseWithdrawn
 from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
@@ -17,14 +17,21 @@ from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.case_letters import letter_of, receipt_of
 from services.documents.letters.records import application_of
-from services.documents.store import cases, documents
+from services.documents.store import cases, documents, posting
 from services.documents.store.cases import LockedCase
 
 
 def follow_case(event: CaseEvent, work: Work) -> None:
     """Update the case's read model, and enter the event's record in the journal."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    _enter(work, case, event, _records(event))
+    _enter(work, case, event, _records(event), _submit(work, event, []))
+
+
+def on_case_withdrawn(event: CaseWithdrawn, work: Work) -> None:
+    """Follow the case. The waiting letters of a cancelled registration are not to be posted."""
+    follow_case(event, work)
+    if event.cancelled:
+        posting.drop_waiting(work.session, event.case_id)
 
 
 def on_journal_restated(event: JournalRestated, work: Work) -> None:
@@ -43,11 +50,26 @@ def on_legacy_cases_brought(event: LegacyCasesBrought, work: Work) -> None:
 def on_files_sent(event: SentWithFiles, work: Work) -> None:
     """Mark the event's files as submitted, and enter them in the journal after its record."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    sent_at = work.cause.at if work.cause else work.now
-    is_new = documents.mark_sent(work.session, event.case_id, event.document_ids, sent_at)
+    files = _submit(work, event, event.document_ids)
     documents.mark_replaced(work.session, event.case_id, event.replaced)
-    files = event.document_ids if is_new else []
     _enter(work, case, event, _records(event), files)
+
+
+def _submit(work: Work, event: CaseEvent, files: list[str]) -> list[str]:
+    """Submit the files and any scan. Return their ids, or none if they were submitted before."""
+    session, sent_at = work.session, work.cause.at if work.cause else work.now
+    is_person = event.applicant.is_person
+    if registered := event.registered:
+        files = list(dict.fromkeys([*files, *registered.document_ids]))
+        values = {"sent_at": sent_at, "private_party": is_person}
+        is_new = documents.mark_registered(
+            session, event.case_id, files, registered.received_on, **values
+        )
+    else:
+        is_new = documents.mark_sent(session, event.case_id, files, sent_at, by_post=is_person)
+    if is_new and is_person:
+        shield_new(work, event.case_id, files)
+    return files if is_new else []
 
 
 def on_files_removed(event: FilesRemoved, work: Work) -> None:
@@ -60,9 +82,11 @@ def on_case_received(event: CaseReceived, work: Work) -> None:
     """Open the case's journal with the application and its files, and issue a receipt."""
     documents.mark_sent(work.session, event.case_id, event.document_ids, event.received_at)
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    add_records(work, case, event, [application_of(event)])
+    is_registered = event.applicant.is_person  # perhaps days after it was received
+    at = (work.cause.at if work.cause else work.now) if is_registered else event.received_at
+    add_records(work, case, event, [application_of(event, at)])
     cases.number_sent(work.session, event.case_id)
-    issuing.issue_receipt(work, case, receipt_of(event, case.contact), event.revision)
+    issuing.issue_receipt(work, case, receipt_of(event, case.contact, at), event.revision)
 
 
 def order_letter(event: CaseEvent, work: Work) -> None:

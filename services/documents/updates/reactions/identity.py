@@ -27,8 +27,8 @@ from services.identity.contract.events.utilities import UtilityConfigured
 
 
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
-    """Store the utility's name and coordinate system, unless a newer event has been applied."""
-    facts = {"name": event.name, "coordinate_system": event.coordinate_system}
+    """Store the utility's name, letterhead and coordinate system, unless newer ones are stored."""
+    facts = event.model_dump(mode="json", include={"name", "coordinate_system", "letterhead"})
     sequence = work.cause.sequence if work.cause else 0
     letters.upsert_utility(work.session, event.utility_id, sequence, **facts)
 

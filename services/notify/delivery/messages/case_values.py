@@ -131,8 +131,9 @@ def correction(event: decisions.DecisionCorrected, language: Language) -> Words:
 
 
 def appeal(event: appeals.CaseAppealed, language: Language) -> Words:
-    """Return a remark if the appeal was late."""
-    return {"late": word("appeal_late", language) if event.late else ""}
+    """Return who appealed, and a remark if the appeal was late."""
+    appellant = word("other_party", language) if event.by_other_party else event.applicant.name
+    return {"firm": appellant, "late": word("appeal_late", language) if event.late else ""}
 
 
 def party_answer(event: firms_on_case.PartyAnswered, language: Language) -> Words:

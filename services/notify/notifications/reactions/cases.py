@@ -169,7 +169,7 @@ def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> No
             "number": event.number or NO_NUMBER,
             "type": in_language(event.type_title, language),
             "place": event.place or NO_NUMBER,
-            "firm": event.firm.name,
+            "firm": event.applicant.name,
             "link": page(_about(event, to_staff=to_staff)),
         }
         own: Words = notification.values(event, language)

@@ -117,6 +117,14 @@ audit:
     lapsed_at: Lapsed
     lapses_at: Lapses
     late: After the deadline
+    by_name: By
+    by_other_party: From another party
+    cancelled: Cancelled
+    is_appeal: Is an appeal
+    letterhead: Letterhead
+    registered: Registered by staff
+    sent_on: Sent
+    written_at: Written
     lead: Summary
     left: Remaining
     letter: Letter

@@ -117,6 +117,14 @@ audit:
     lapsed_at: Falt bort
     lapses_at: Faller bort
     late: Etter fristen
+    by_name: Av
+    by_other_party: Fra en annen part
+    cancelled: Annullert
+    is_appeal: Er en klage
+    letterhead: Brevhode
+    registered: Registrert av ansatte
+    sent_on: Sendt
+    written_at: Skrevet
     lead: Ingress
     left: Igjen
     letter: Brev

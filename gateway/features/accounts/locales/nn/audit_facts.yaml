@@ -117,6 +117,14 @@ audit:
     lapsed_at: Fall bort
     lapses_at: Fell bort
     late: Etter fristen
+    by_name: Av
+    by_other_party: Frå ein annan part
+    cancelled: Annullert
+    is_appeal: Er ei klage
+    letterhead: Brevhovud
+    registered: Registrert av tilsette
+    sent_on: Sendt
+    written_at: Skrive
     lead: Ingress
     left: Att
     letter: Brev

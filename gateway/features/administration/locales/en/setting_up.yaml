@@ -26,6 +26,7 @@ ready:
     registrars: At least one firm registrar
     zones: Zones
     contacts: Contact points
+    letterhead: Address in letters
     on_call: On-call roster
     opening: Opening date
   help:
@@ -42,6 +43,7 @@ ready:
     registrars: Invite someone to approve the firms that register.
     zones: Create at least one zone so that cases reach a caseworker.
     contacts: Enter the emergency number, and where firms get help with the portal and with registering.
+    letterhead: Enter the postal address, phone and e-mail that every letter carries.
     on_call: No one is on call. Set up the on-call roster so that someone is called in an emergency.
     opening: Open now, or choose a date. Without a date, firms can submit as soon as you approve them.
   next: "Next step: {step}"
@@ -57,7 +59,7 @@ ready:
   municipalities: Municipality number
   municipalities_help: Four digits. Separate several municipalities with commas.
   system_help: Zone 32 up to and including Trøndelag, 33 in Nordland and Troms, 35 in Finnmark.
-  contact_lead: Where do firms get help with the portal and with registering?
+  contact_lead: How do people reach you? This is in every letter, and where firms get help with the portal and with registering.
   office:
     title: The office
     lead: If there are two of you, you and your colleague both get all the roles you need.

@@ -26,6 +26,7 @@ ready:
     registrars: Noen som godkjenner foretak
     zones: Soner
     contacts: Kontaktpunkter
+    letterhead: Adresse i brevene
     on_call: Vaktplan
     opening: Dato for åpning
   help:
@@ -42,6 +43,7 @@ ready:
     registrars: Inviter noen som godkjenner foretakene som vil inn.
     zones: Lag minst én sone, så sakene kommer til noen.
     contacts: Oppgi vakttelefonen, og hvor foretak får hjelp med portalen og registreringen.
+    letterhead: Oppgi postadressen, telefonen og e-posten som skal stå i alle brev.
     on_call: Ingen har vakt nå. Sett opp vaktplanen, så noen blir ringt når det haster.
     opening: Åpne nå, eller velg en dato. Uten dato kan foretak sende inn så snart dere har godkjent dem.
   next: "Neste steg: {step}"
@@ -57,7 +59,7 @@ ready:
   municipalities: Kommunenummer
   municipalities_help: Fire siffer. Dekker dere flere kommuner, skiller du dem med komma.
   system_help: Sone 32 til og med Trøndelag, 33 i Nordland og Troms, 35 i Finnmark.
-  contact_lead: Hvor får foretakene hjelp med portalen og registreringen?
+  contact_lead: Hvordan når folk dere? Dette står i alle brev, og der foretakene får hjelp med portalen og registreringen.
   office:
     title: Kontoret
     lead: Er dere to, får du og kollegaen din alle rollene dere trenger.

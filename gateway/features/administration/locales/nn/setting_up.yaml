@@ -26,6 +26,7 @@ ready:
     registrars: Nokon som godkjenner føretak
     zones: Soner
     contacts: Kontaktpunkt
+    letterhead: Adresse i breva
     on_call: Vaktplan
     opening: Dato for opning
   help:
@@ -42,6 +43,7 @@ ready:
     registrars: Inviter nokon som godkjenner føretaka som vil inn.
     zones: Lag minst éi sone, så sakene kjem til nokon.
     contacts: Oppgi vakttelefonen, og kvar føretak får hjelp med portalen og registreringa.
+    letterhead: Oppgi postadressa, telefonen og e-posten som skal stå i alle brev.
     on_call: Ingen har vakt no. Set opp vaktplanen, så nokon blir ringt når det hastar.
     opening: Opne no, eller vel ein dato. Utan dato kan føretak sende inn så snart de har godkjent dei.
   next: "Neste steg: {step}"
@@ -57,7 +59,7 @@ ready:
   municipalities: Kommunenummer
   municipalities_help: Fire siffer. Dekkjer de fleire kommunar, skil du dei med komma.
   system_help: Sone 32 til og med Trøndelag, 33 i Nordland og Troms, 35 i Finnmark.
-  contact_lead: Kvar får føretaka hjelp med portalen og registreringa?
+  contact_lead: Korleis når folk dykk? Dette står i alle brev, og der føretaka får hjelp med portalen og registreringa.
   office:
     title: Kontoret
     lead: Er de to, får du og kollegaen din alle rollene de treng.

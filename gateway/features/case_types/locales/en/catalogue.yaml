@@ -13,7 +13,7 @@ rows:
       row: Firm
       add: Add a firm
 field:
-  case_unknown: We cannot find this among your cases. Check the case number.
+  case_unknown: We cannot find the case. Check the case number.
   case_not_open: The case is closed or has not been submitted.
   case_not_approved: The case is not approved.
   case_not_decided: No decision has been made on the case.

@@ -13,7 +13,7 @@ rows:
       row: Foretak
       add: Legg til foretak
 field:
-  case_unknown: Vi finner ikke saken blant sakene deres. Sjekk saksnummeret.
+  case_unknown: Vi finner ikke saken. Sjekk saksnummeret.
   case_not_open: Saken er avsluttet, eller ikke sendt inn.
   case_not_approved: Saken er ikke godkjent.
   case_not_decided: Det er ikke gjort vedtak i saken.

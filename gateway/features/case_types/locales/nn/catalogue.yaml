@@ -13,7 +13,7 @@ rows:
       row: Føretak
       add: Legg til føretak
 field:
-  case_unknown: Vi finn ikkje saka blant sakene dykkar. Sjekk saksnummeret.
+  case_unknown: Vi finn ikkje saka. Sjekk saksnummeret.
   case_not_open: Saka er avslutta, eller ikkje send inn.
   case_not_approved: Saka er ikkje godkjend.
   case_not_decided: Det er ikkje gjort vedtak i saka.

@@ -28,4 +28,4 @@ appeals:
   being_written: The letter is being generated. The package will be ready shortly.
   as_pdf: Download as one PDF
   as_zip: Download as ZIP
-  sent_words: Confirm when you have sent the package. The firm will be notified.
+  sent_words: Confirm when you have sent the package. The applicant will be notified.

@@ -52,7 +52,7 @@ waiting_on:
     firm: Reply needed
     utility: With the utility
   staff:
-    firm: The firm must reply
+    firm: The applicant must reply
     utility: We must process the case
     nobody: Processing is complete
 next:
@@ -82,8 +82,8 @@ next:
     submitted: The case has been submitted and is being registered.
     received: The case is waiting for a caseworker.
     in_progress: The case is being processed.
-    information_requested: The firm must reply to the deficiency letter.
-    supplemented: The firm has replied.
+    information_requested: The applicant must reply to the deficiency letter.
+    supplemented: The applicant has replied.
     awaiting_approval: The proposal is waiting for an approver.
     approved: The case is approved.
     approved_with_conditions: The case is approved with conditions.
@@ -91,12 +91,12 @@ next:
     refused: The case has been refused.
     dismissed: The case has been dismissed.
     appealed: Handle the appeal.
-    under_construction: The firm is doing the work.
+    under_construction: The work is in progress.
     completion_reported: Review the completion notice.
-    documentation_returned: The firm must correct the documentation.
+    documentation_returned: The applicant must correct the documentation.
     closed: The case is closed.
     closed_unanswered: The case was closed without a reply.
-    withdrawn: The firm has withdrawn the case.
+    withdrawn: The case has been withdrawn.
     lapsed: The permit has lapsed.
 case:
   contact: Contact at the firm
@@ -106,7 +106,7 @@ case:
   expected_long: You will get a response by {day}.
   answer: Expected response
   answer_by: "Reply deadline: {day}."
-  firm_answers_by: 'The firm''s deadline: {day}.'
+  firm_answers_by: "The applicant's deadline: {day}."
   submitted: Submitted {day}
   firm: Firm
   properties: Property
@@ -175,12 +175,12 @@ items:
     accepted: Accepted
     cancelled: Cancelled
   your_answer: Your reply
-  firm_answer: Reply from the firm
+  firm_answer: Reply from the applicant
   answer: Reply
   answer_help: Write a reply, attach a file, or both.
   send: Submit replies
   send_help: Items without a reply stay open. You can reply to them later, up to the deadline.
-  letter_help: The items are sent as one letter. The firm is notified.
+  letter_help: The items are sent as one letter. The applicant is notified.
   mark_help: To point to something on a drawing, open it under “Documents” and select “Mark a deficiency”.
   heading: Item
   kind: Type of deficiency
@@ -196,7 +196,7 @@ severity_of:
   major: Major deficiency
   major_help: The processing time restarts when the reply arrives
 decision:
-  conditions_when: One condition per line. The firm must document each one. Required when the outcome is “Approved with conditions”.
+  conditions_when: One condition per line. The applicant must document each one. Required when the outcome is “Approved with conditions”.
   undocumented: Conditions that need no documentation
   undocumented_help: "Things the utility does itself, or that the firm only has to comply with. For example: The utility shuts off the water."
   outcome: Outcome
@@ -206,8 +206,8 @@ decision:
   text: Reasons
   text_help: The text goes into the decision letter.
   statement: Statement
-  statement_help: The text goes into the letter to the firm.
-  decide_help: The proposal is filled in. You can change it before you make the decision. The firm gets the letter immediately.
+  statement_help: The text goes into the letter to the applicant.
+  decide_help: The proposal is filled in. You can change it before you decide. The letter is issued at once.
   decline_reason: Why are you sending it back?
   proposed: 'Proposal: {outcome}'
   by: Decided by {name} on {day}

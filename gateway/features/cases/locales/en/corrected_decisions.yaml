@@ -11,9 +11,9 @@ field:
   same_number: You can correct a condition, but not remove or split it. To add a condition, reopen the case.
   unchanged: Nothing has been changed.
 decision:
-  correct_words: For typos and other obvious errors. The firm gets a new letter, marked as corrected, which replaces the first. The outcome and decision date do not change.
+  correct_words: For typos and other obvious errors. The applicant gets a new letter, marked as corrected, which replaces the first. The outcome and decision date do not change.
   correct_conditions: One condition per line, in the same order as before.
   corrected_what: What was corrected?
-  corrected_help: This appears in the letter to the firm.
+  corrected_help: This appears in the letter to the applicant.
   appeal_anew: The correction changes the substance of the decision. The appeal period restarts.
   corrected: 'Corrected {day}: {what}'

@@ -10,7 +10,7 @@ picking:
   drop: Leave this item out of the letter
   enclose: Enclose files
   enclosures: Files that go with the letter
-  addition_help: The firm is notified and gets an updated letter. If you add items, the reply deadline becomes at least {weeks} weeks from today.
+  addition_help: The applicant is notified and gets an updated letter. If you add items, the reply deadline becomes at least {weeks} weeks from today.
   send_addition: Send the addition
 items:
   enclosure: Enclosure

@@ -20,11 +20,11 @@ items:
   target_none: The case as a whole
   target_files: Submitted files
   waive: What do you no longer need?
-  waive_help: When no items are left, the case continues. The firm is notified by email.
-  new_due_help: Includes this day. The firm is notified by email.
+  waive_help: When no items remain, the case continues. The applicant is notified.
+  new_due_help: Up to and including this day. The applicant is notified.
   prepare: Save as draft
   begun: '{letter} – draft saved {when}'
-  prepared: Draft deficiency letter, last changed {when} by {name}. The firm cannot see it until it is sent.
+  prepared: Draft deficiency letter, last changed {when} by {name}. The applicant cannot see it until it is sent.
   about: "Relates to: {what}"
   unanswered: Not answered
   value_answered: 'Answer: {value}'
@@ -64,7 +64,7 @@ versions:
   changes: Changed fields
 unanswered:
   title: Unanswered deficiency letters
-  lead: Deficiency letters that are past their deadline. A case can be closed once the firm has been warned and the notice period has ended.
+  lead: Deficiency letters that are past their deadline. A case can be closed once the applicant has been warned and the notice period has ended.
   none: No deficiency letters are overdue.
   due: Due {day}
   told: Warned {day}
@@ -80,7 +80,7 @@ unanswered:
     one: Close 1 case
     other: Close {count} cases
   reason: Reasons
-  reason_help: This appears in the letter to each firm.
+  reason_help: Included in the letter to each applicant.
   outcome:
     closed: Closed
     would_close: Will be closed

@@ -43,7 +43,7 @@ timeline:
   answer_interim: Interim answer sent
 reason:
   limit_passed: The deadline has passed or is not running.
-  closing_not_announced: The case can be closed without a reply once the firm has been warned and the notice period has ended.
+  closing_not_announced: The case can be closed without a reply once the applicant has been warned and the notice period has ended.
   nothing_to_appeal: The case has no decision that can be appealed.
   appeal_not_late: The appeal was received on time.
   appeal_sent_on: The appeal is with the appeal body.
@@ -53,22 +53,22 @@ reason:
   already_started: The start of work has already been reported.
   not_yet: The deadline has not passed yet.
 refusal:
-  CaseChanged: "The case has changed since you opened this page: the firm has submitted something, or the proposal has changed. Review it again first."
+  CaseChanged: "The case has changed since you opened this page: the applicant has submitted something, or the proposal has changed. Review it again first."
   LimitPassed: The deadline has passed or is not running, so it cannot be extended.
-  BadExtension: The new date must be later than the one given to the firm.
-  ClosingNotAnnounced: The case can be closed without a reply once the firm has been warned and the notice period has ended.
+  BadExtension: The new date must be later than the one given to the applicant.
+  ClosingNotAnnounced: The case can be closed without a reply once the applicant has been warned and the notice period has ended.
   NothingToAppeal: The case has no decision that can be appealed.
   AppealElsewhere: This action is not available for the appeal now.
 field:
   water_off: The water is shut off, and there is no order to turn it back on.
   somebody_comes: A visit is booked for an order. It will be cancelled.
   not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
-  work_not_done: The work is approved but has not been reported as complete. The firm will not be able to order or submit anything else on this case.
+  work_not_done: The work is approved but has not been reported as complete. The applicant will not be able to order or submit anything else on this case.
   nobody_decides: You are the only approver, and you cannot approve your own proposal. Ask a colleague to propose the decision.
   approvers_away: All approvers are away. They will still be notified. If it is urgent, an administrator can make a colleague an approver.
   question_open: The firm is waiting for an answer to a question.
   date_not_later: Choose a later date.
-  short_notice: This gives the firm less than three working days. Change the date, or tick the box to confirm it.
+  short_notice: This gives the applicant less than three working days. Change the date, or tick the box to confirm it.
   far_ahead: The date is more than 12 weeks ahead. Change it, or tick the box to confirm it.
 documents:
   letter:
@@ -87,14 +87,14 @@ life:
   lapses_words: By {day}
   started: Work started
   reason: Reasons
-  reason_help: The firm can see this.
-  reason_optional: Note to the firm
+  reason_help: The applicant can see this.
+  reason_optional: Note to the applicant
   until: New response date
-  until_help: The firm will be notified. You must do this before the deadline passes.
-  close_words: The case will be closed and the firm notified.
-  close_unanswered_words: The firm gets a letter saying that the case was closed because it did not reply, and that a new application is needed.
+  until_help: The applicant will be notified. You must do this before the deadline passes.
+  close_words: The case will be closed and the applicant notified.
+  close_unanswered_words: The applicant gets a letter saying that the case was closed because it did not reply, and that a new application is needed.
   take_note: Accept notice
-  take_note_words: The notice will be recorded, the case closed and the firm notified.
+  take_note_words: The notice will be recorded, the case closed and the applicant notified.
   closed_unapproved: The case is closed, and the work has not been approved.
   noted: We have recorded the notice. The case is closed.
   reopen_words: The case will be processed again. The reasons appear in the history.
@@ -130,7 +130,7 @@ appeals:
   work_goes_on: The permit remains valid while we process the appeal, so you can continue working. Report completion once the appeal has been decided.
   send: Submit appeal
   view: Our assessment
-  view_help: This appears in the letter to the appeal body. The firm gets a copy.
+  view_help: This appears in the letter to the appeal body. The applicant gets a copy.
   with_body: The appeal is with the appeal body for a decision.
   awaited: The appeal is with the appeal body. Enter its decision when you receive it.
   found: What did the appeal body decide?

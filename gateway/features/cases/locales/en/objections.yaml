@@ -8,7 +8,7 @@ objections:
     one: See the difference
     other: See {count} differences
   blocked_by: "Cause: {kind}"
-  reopen_words: The notice is processed again, and the firm is notified. Any fee is credited, and pending orders are cancelled.
+  reopen_words: The notice is processed again, and the applicant is notified. Any fee is credited, and pending orders are cancelled.
   kind:
     opinion_answered: Opinion given
     opinion_open: Waiting for an opinion
@@ -21,7 +21,7 @@ field:
   unread_message: The firm has sent a message. Read it on the case, and confirm.
   survey_differs: The survey differs from the permit. Review the differences on the case, and confirm.
   survey_pending: The survey has not been compared with the permit yet. Wait a moment, or confirm.
-  difference_unexplained: The firm has not explained the difference in the survey. Say why it is acceptable, or return the survey.
+  difference_unexplained: The applicant has not explained the difference in the survey. Say why it is acceptable, or return the survey.
 action:
   reopen_notice: Undo the acceptance
 timeline:

@@ -8,7 +8,7 @@ queue:
     mine: Assigned to me
     ufordelte: Unassigned
     godkjenning: For approval
-    hos-foretak: With the firm
+    hos-foretak: With the applicant
     alle: All
 firms:
   title: Firms

@@ -23,7 +23,7 @@ queue:
     type: Case type
     title: Title
     place: Place
-    firm: Firm
+    firm: Applicant
     status: Status
     due: Deadline
     submitted: Submitted
@@ -61,4 +61,4 @@ queue:
     take: Take the case
     approve: Approve the proposal
     stale: The case has changed. Preview it again.
-    news_since: The firm has sent something since the proposal was written.
+    news_since: The applicant has sent something since the proposal was written.

@@ -7,11 +7,11 @@ next:
     assign: Assign the case to yourself to start.
     propose_decision: 'Assess the case: ask for information or propose a decision.'
     answer_statement: "Assess the case: ask for information or issue the statement."
-    accept_supplement: The firm has replied. Read the replies and accept them, or ask again.
+    accept_supplement: The applicant has replied. Read the replies and accept them, or ask again.
     decide: "The proposal is waiting for you: make the decision or send it back."
 decision:
   anyway: Propose the decision anyway
-  news_since: The firm has submitted something new since the proposal was written.
+  news_since: The applicant has submitted something new since the proposal was written.
   see_messages: View messages
   returned: '{name} sent the proposal back'
 take_over:

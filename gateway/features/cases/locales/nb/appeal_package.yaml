@@ -28,4 +28,4 @@ appeals:
   being_written: Brevet lages. Pakken er klar om et øyeblikk.
   as_pdf: Last ned som én PDF
   as_zip: Last ned som ZIP
-  sent_words: Trykk når du har sendt pakken. Foretaket får beskjed.
+  sent_words: Trykk når du har sendt pakken. Søkeren får beskjed.

@@ -52,7 +52,7 @@ waiting_on:
     firm: Dere må svare
     utility: Til behandling
   staff:
-    firm: Foretaket må svare
+    firm: Søkeren må svare
     utility: Vi må behandle saken
     nobody: Saken er ferdig behandlet
 next:
@@ -82,8 +82,8 @@ next:
     submitted: Saken er sendt inn og blir registrert.
     received: Saken venter på en saksbehandler.
     in_progress: Saken er under behandling.
-    information_requested: Foretaket skal svare på mangelbrevet.
-    supplemented: Foretaket har svart.
+    information_requested: Søkeren skal svare på mangelbrevet.
+    supplemented: Søkeren har svart.
     awaiting_approval: Forslaget venter på en godkjenner.
     approved: Saken er godkjent.
     approved_with_conditions: Saken er godkjent med vilkår.
@@ -91,12 +91,12 @@ next:
     refused: Saken er avslått.
     dismissed: Saken er avvist.
     appealed: Behandle klagen.
-    under_construction: Foretaket utfører arbeidet.
+    under_construction: Arbeidet er i gang.
     completion_reported: Gå gjennom ferdigmeldingen.
-    documentation_returned: Foretaket skal rette dokumentasjonen.
+    documentation_returned: Søkeren skal rette dokumentasjonen.
     closed: Saken er avsluttet.
     closed_unanswered: Saken ble avsluttet uten svar.
-    withdrawn: Foretaket har trukket saken.
+    withdrawn: Saken er trukket.
     lapsed: Tillatelsen er bortfalt.
 case:
   contact: Kontakt i foretaket
@@ -106,7 +106,7 @@ case:
   expected_long: Dere får svar senest {day}.
   answer: Forventet svar
   answer_by: 'Svarfrist: {day}.'
-  firm_answers_by: 'Foretakets frist: {day}.'
+  firm_answers_by: "Søkerens frist: {day}."
   submitted: Sendt inn {day}
   firm: Foretak
   properties: Eiendom
@@ -175,12 +175,12 @@ items:
     accepted: Godtatt
     cancelled: Frafalt
   your_answer: Svaret deres
-  firm_answer: Svar fra foretaket
+  firm_answer: Svar fra søkeren
   answer: Svar
   answer_help: Skriv et svar, legg ved en fil, eller begge deler.
   send: Send svar
   send_help: Punkter uten svar blir stående åpne, og dere kan svare på dem senere innen fristen.
-  letter_help: Punktene sendes som ett brev. Foretaket får beskjed.
+  letter_help: Punktene sendes som ett brev. Søkeren får beskjed.
   mark_help: Vil du vise et sted på en tegning, åpner du den under «Dokumenter» og trykker «Merk en mangel».
   heading: Punkt
   kind: Hva slags mangel?
@@ -196,7 +196,7 @@ severity_of:
   major: Vesentlig mangel
   major_help: Saksbehandlingstiden begynner på nytt når svaret kommer
 decision:
-  conditions_when: 'Ett vilkår på hver linje. Foretaket må dokumentere hvert av dem. Trengs når utfallet er «Godkjent med vilkår».'
+  conditions_when: Ett vilkår på hver linje. Søkeren må dokumentere hvert av dem. Trengs når utfallet er «Godkjent med vilkår».
   undocumented: Vilkår som ikke skal dokumenteres
   undocumented_help: 'Det dere gjør selv, eller som bare skal følges. For eksempel: Vannverket stenger vannet.'
   outcome: Utfall
@@ -206,8 +206,8 @@ decision:
   text: Begrunnelse
   text_help: Teksten går inn i vedtaksbrevet.
   statement: Uttalelse
-  statement_help: Teksten går inn i brevet til foretaket.
-  decide_help: Forslaget er fylt inn. Du kan endre det før du fatter vedtaket. Foretaket får brevet med en gang.
+  statement_help: Teksten går inn i brevet til søkeren.
+  decide_help: Forslaget er fylt inn. Du kan endre det før du fatter vedtaket. Brevet skrives med en gang.
   decline_reason: Hvorfor sendes det tilbake?
   proposed: 'Forslag: {outcome}'
   by: Vedtatt av {name} {day}

@@ -11,9 +11,9 @@ field:
   same_number: Hvert vilkår kan rettes, men ikke fjernes eller deles. Trengs et nytt vilkår, må saken åpnes igjen.
   unchanged: Ingenting er endret.
 decision:
-  correct_words: For skrivefeil og andre åpenbare feil. Foretaket får et nytt brev som er merket som rettet og erstatter det første. Utfallet og datoen for vedtaket står.
+  correct_words: For skrivefeil og andre åpenbare feil. Søkeren får et nytt brev som er merket som rettet og erstatter det første. Utfallet og datoen for vedtaket står.
   correct_conditions: Ett vilkår på hver linje, i samme rekkefølge som før.
   corrected_what: Hva er rettet?
-  corrected_help: Står i brevet til foretaket.
+  corrected_help: Står i brevet til søkeren.
   appeal_anew: Rettelsen endrer innholdet i vedtaket. Klagefristen begynner på nytt.
   corrected: 'Rettet {day}: {what}'

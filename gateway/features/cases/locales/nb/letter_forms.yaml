@@ -10,7 +10,7 @@ picking:
   drop: Ta punktet ut av brevet
   enclose: Legg ved filer
   enclosures: Filer som følger brevet
-  addition_help: Foretaket får beskjed og et oppdatert brev. Legger du til punkter, blir svarfristen minst {weeks} uker fra i dag.
+  addition_help: Søkeren får beskjed og et oppdatert brev. Legger du til punkter, blir svarfristen minst {weeks} uker fra i dag.
   send_addition: Send tillegget
 items:
   enclosure: Vedlegg til brevet

@@ -20,11 +20,11 @@ items:
   target_none: Saken som helhet
   target_files: Innsendte filer
   waive: Hva trenger dere ikke lenger?
-  waive_help: Når ingen punkter står igjen, går saken videre. Foretaket får e-post.
-  new_due_help: Til og med denne dagen. Foretaket får e-post.
+  waive_help: Når ingen punkter står igjen, går saken videre. Søkeren får beskjed.
+  new_due_help: Til og med denne dagen. Søkeren får beskjed.
   prepare: Lagre utkast
   begun: '{letter} – utkast lagret {when}'
-  prepared: Utkast til mangelbrev, sist endret {when} av {name}. Foretaket ser det ikke før det sendes.
+  prepared: Utkast til mangelbrev, sist endret {when} av {name}. Søkeren ser det ikke før det sendes.
   about: 'Gjelder: {what}'
   unanswered: Ikke besvart
   value_answered: 'Svar: {value}'
@@ -64,7 +64,7 @@ versions:
   changes: Endrede felt
 unanswered:
   title: Ubesvarte mangelbrev
-  lead: Mangelbrev der fristen er ute. En sak kan avsluttes når foretaket er varslet og varslingstiden er gått.
+  lead: Mangelbrev der fristen er ute. En sak kan avsluttes når søkeren er varslet og varslingstiden er gått.
   none: Ingen mangelbrev er over fristen.
   due: Frist {day}
   told: Varslet {day}
@@ -80,7 +80,7 @@ unanswered:
     one: Avslutt 1 sak
     other: Avslutt {count} saker
   reason: Begrunnelse
-  reason_help: Står i brevet til hvert foretak.
+  reason_help: Står i brevet til hver søker.
   outcome:
     closed: Avsluttet
     would_close: Blir avsluttet

@@ -43,7 +43,7 @@ timeline:
   answer_interim: Foreløpig svar sendt
 reason:
   limit_passed: Fristen er ute eller løper ikke.
-  closing_not_announced: Saken kan avsluttes uten svar når foretaket er varslet og varslingstiden er ute.
+  closing_not_announced: Saken kan avsluttes uten svar når søkeren er varslet og varslingstiden er ute.
   nothing_to_appeal: Saken har ikke et vedtak som kan påklages.
   appeal_not_late: Klagen kom i tide.
   appeal_sent_on: Klagen er sendt til klageinstansen.
@@ -53,22 +53,22 @@ reason:
   already_started: Oppstart er meldt.
   not_yet: Tiden er ikke ute.
 refusal:
-  CaseChanged: "Saken er endret etter at du åpnet siden: foretaket har sendt noe, eller forslaget er et annet. Les den på nytt først."
+  CaseChanged: "Saken er endret etter at du åpnet siden: søkeren har sendt noe, eller forslaget er et annet. Les den på nytt først."
   LimitPassed: Fristen er ute eller løper ikke, og kan ikke forlenges.
-  BadExtension: Den nye datoen må være senere enn den foretaket har fått.
-  ClosingNotAnnounced: Saken kan avsluttes uten svar når foretaket er varslet og varslingstiden er ute.
+  BadExtension: Den nye datoen må være senere enn den søkeren har fått.
+  ClosingNotAnnounced: Saken kan avsluttes uten svar når søkeren er varslet og varslingstiden er ute.
   NothingToAppeal: Saken har ikke et vedtak som kan påklages.
   AppealElsewhere: Dette kan ikke gjøres med klagen nå.
 field:
   water_off: Vannet er stengt, og ingen har bestilt at det settes på.
   somebody_comes: Noen skal komme til et bestilt oppdrag. Det blir avlyst.
   not_in_order: Grøften var ikke i orden sist vi så på den, og ingen ny befaring er bestilt.
-  work_not_done: Arbeidet er godkjent, men ikke meldt ferdig. Foretaket kan ikke bestille eller levere noe mer i saken.
+  work_not_done: Arbeidet er godkjent, men ikke meldt ferdig. Søkeren kan ikke bestille eller levere noe mer i saken.
   nobody_decides: Ingen andre enn du kan fatte vedtak, og ingen avgjør sitt eget forslag. La en kollega foreslå.
   approvers_away: 'Alle som kan fatte vedtaket, er borte nå. De får beskjed likevel. Haster det, kan en administrator gjøre en kollega til godkjenner.'
   question_open: Foretaket venter på svar på et spørsmål.
   date_not_later: Velg en senere dato.
-  short_notice: Foretaket får mindre enn tre virkedager på seg. Rett datoen, eller kryss av for at den er riktig.
+  short_notice: Søkeren får mindre enn tre virkedager på seg. Rett datoen, eller kryss av for at den er riktig.
   far_ahead: Datoen er mer enn tolv uker fram i tid. Rett den, eller kryss av for at den er riktig.
 documents:
   letter:
@@ -87,14 +87,14 @@ life:
   lapses_words: Senest {day}
   started: Arbeidet startet
   reason: Begrunnelse
-  reason_help: Foretaket får lese den.
-  reason_optional: Merknad til foretaket
+  reason_help: Søkeren får lese den.
+  reason_optional: Merknad til søkeren
   until: Ny dato for svar
-  until_help: Foretaket får beskjed. Må gjøres før fristen går ut.
-  close_words: Saken avsluttes og foretaket får beskjed.
-  close_unanswered_words: Foretaket får et brev om at saken er avsluttet uten svar, og at det trengs en ny søknad.
+  until_help: Søkeren får beskjed. Må gjøres før fristen går ut.
+  close_words: Saken avsluttes og søkeren får beskjed.
+  close_unanswered_words: Søkeren får et brev om at saken er avsluttet uten svar, og at det trengs en ny søknad.
   take_note: Ta til etterretning
-  take_note_words: Meldingen registreres, saken avsluttes og foretaket får beskjed.
+  take_note_words: Meldingen registreres, saken avsluttes og søkeren får beskjed.
   closed_unapproved: Saken er avsluttet uten at arbeidet er godkjent.
   noted: Vi har registrert meldingen. Saken er avsluttet.
   reopen_words: Saken behandles på nytt. Begrunnelsen står i historikken.
@@ -130,7 +130,7 @@ appeals:
   work_goes_on: Tillatelsen gjelder mens vi behandler klagen, så dere kan arbeide videre. Meld arbeidet ferdig når klagen er avgjort.
   send: Send klagen
   view: Vår vurdering
-  view_help: Står i brevet til klageinstansen. Foretaket får kopi.
+  view_help: Står i brevet til klageinstansen. Søkeren får kopi.
   with_body: Klagen ligger hos klageinstansen, som avgjør den.
   awaited: Klageinstansen har klagen. Skriv inn hva den kom til når svaret er her.
   found: Hva kom klageinstansen til?

@@ -8,7 +8,7 @@ objections:
     one: Se avviket
     other: Se {count} avvik
   blocked_by: "Årsak: {kind}"
-  reopen_words: Meldingen behandles på nytt, og foretaket får beskjed. Et gebyr krediteres, og bestillinger som venter, avbestilles.
+  reopen_words: Meldingen behandles på nytt, og søkeren får beskjed. Et gebyr krediteres, og bestillinger som venter, avbestilles.
   kind:
     opinion_answered: Uttalelse er gitt
     opinion_open: Venter på uttalelse
@@ -21,7 +21,7 @@ field:
   unread_message: Foretaket har sendt en melding. Les den i saken, og bekreft.
   survey_differs: Innmålingen avviker fra tillatelsen. Se avvikene i saken, og bekreft.
   survey_pending: Innmålingen er ikke sammenlignet med tillatelsen ennå. Vent litt, eller bekreft.
-  difference_unexplained: Foretaket har ikke forklart avviket i innmålingen. Skriv hvorfor det kan godtas, eller send innmålingen tilbake.
+  difference_unexplained: Søkeren har ikke forklart avviket i innmålingen. Skriv hvorfor det kan godtas, eller send innmålingen tilbake.
 action:
   reopen_notice: Angre og åpne meldingen igjen
 timeline:

@@ -8,7 +8,7 @@ queue:
     mine: Tildelt meg
     ufordelte: Uten saksbehandler
     godkjenning: Til godkjenning
-    hos-foretak: Hos foretaket
+    hos-foretak: Hos søkeren
     alle: Alle
 firms:
   title: Foretak

@@ -23,7 +23,7 @@ queue:
     type: Sakstype
     title: Tittel
     place: Sted
-    firm: Foretak
+    firm: Søker
     status: Status
     due: Frist
     submitted: Sendt inn
@@ -61,4 +61,4 @@ queue:
     take: Ta saken
     approve: Godkjenn forslaget
     stale: Saken er endret. Forhåndsvis den på nytt.
-    news_since: Foretaket har sendt noe etter at forslaget ble skrevet.
+    news_since: Søkeren har sendt noe etter at forslaget ble skrevet.

@@ -7,11 +7,11 @@ next:
     assign: Ta saken for å begynne.
     propose_decision: 'Vurder saken: be om opplysninger eller foreslå vedtak.'
     answer_statement: 'Vurder saken: be om opplysninger eller gi uttalelse.'
-    accept_supplement: Foretaket har svart. Les svarene og godta dem, eller spør på nytt.
+    accept_supplement: Søkeren har svart. Les svarene og godta dem, eller spør på nytt.
     decide: 'Forslaget venter på deg: fatt vedtak, eller send det tilbake.'
 decision:
   anyway: Foreslå vedtaket likevel
-  news_since: Foretaket har sendt noe nytt etter at forslaget ble skrevet.
+  news_since: Søkeren har sendt noe nytt etter at forslaget ble skrevet.
   see_messages: Se meldingene
   returned: '{name} sendte forslaget tilbake'
 take_over:

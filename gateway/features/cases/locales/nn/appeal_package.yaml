@@ -28,4 +28,4 @@ appeals:
   being_written: Brevet blir laga. Pakken er klar om litt.
   as_pdf: Last ned som éin PDF
   as_zip: Last ned som ZIP
-  sent_words: Trykk når du har sendt pakken. Føretaket får beskjed.
+  sent_words: Trykk når du har sendt pakken. Søkjaren får beskjed.

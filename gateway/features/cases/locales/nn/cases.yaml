@@ -52,7 +52,7 @@ waiting_on:
     firm: De må svare
     utility: Til behandling
   staff:
-    firm: Føretaket må svare
+    firm: Søkjaren må svare
     utility: Vi må behandle saka
     nobody: Saka er ferdig behandla
 next:
@@ -82,8 +82,8 @@ next:
     submitted: Saka er send inn og blir registrert.
     received: Saka ventar på ein saksbehandlar.
     in_progress: Saka er under behandling.
-    information_requested: Føretaket skal svare på mangelbrevet.
-    supplemented: Føretaket har svart.
+    information_requested: Søkjaren skal svare på mangelbrevet.
+    supplemented: Søkjaren har svart.
     awaiting_approval: Forslaget ventar på ein godkjennar.
     approved: Saka er godkjend.
     approved_with_conditions: Saka er godkjend med vilkår.
@@ -91,12 +91,12 @@ next:
     refused: Saka er avslått.
     dismissed: Saka er avvist.
     appealed: Behandle klaga.
-    under_construction: Føretaket utfører arbeidet.
+    under_construction: Arbeidet er i gang.
     completion_reported: Gå gjennom ferdigmeldinga.
-    documentation_returned: Føretaket skal rette dokumentasjonen.
+    documentation_returned: Søkjaren skal rette dokumentasjonen.
     closed: Saka er avslutta.
     closed_unanswered: Saka vart avslutta utan svar.
-    withdrawn: Føretaket har trekt saka.
+    withdrawn: Saka er trekt.
     lapsed: Løyvet har falle bort.
 case:
   contact: Kontakt i føretaket
@@ -106,7 +106,7 @@ case:
   expected_long: De får svar seinast {day}.
   answer: Forventa svar
   answer_by: 'Svarfrist: {day}.'
-  firm_answers_by: 'Fristen til føretaket: {day}.'
+  firm_answers_by: "Fristen til søkjaren: {day}."
   submitted: Sendt inn {day}
   firm: Føretak
   properties: Eigedom
@@ -175,12 +175,12 @@ items:
     accepted: Godteke
     cancelled: Fråfalle
   your_answer: Svaret dykkar
-  firm_answer: Svar frå føretaket
+  firm_answer: Svar frå søkjaren
   answer: Svar
   answer_help: Skriv eit svar, legg ved ei fil, eller begge delar.
   send: Send svar
   send_help: Punkt utan svar blir ståande opne, og de kan svare på dei seinare innan fristen.
-  letter_help: Punkta blir sende som eitt brev. Føretaket får beskjed.
+  letter_help: Punkta blir sende som eitt brev. Søkjaren får beskjed.
   mark_help: Vil du vise ein stad på ei teikning, opnar du ho under «Dokument» og trykkjer «Merk ein mangel».
   heading: Punkt
   kind: Kva slags mangel?
@@ -196,7 +196,7 @@ severity_of:
   major: Vesentleg mangel
   major_help: Saksbehandlingstida byrjar på nytt når svaret kjem
 decision:
-  conditions_when: 'Eitt vilkår på kvar linje. Føretaket må dokumentere kvart av dei. Trengst når utfallet er «Godkjent med vilkår».'
+  conditions_when: Eitt vilkår på kvar linje. Søkjaren må dokumentere kvart av dei. Trengst når utfallet er «Godkjent med vilkår».
   undocumented: Vilkår som ikkje skal dokumenterast
   undocumented_help: 'Det de gjer sjølve, eller som berre skal følgjast. Til dømes: Vassverket stengjer vatnet.'
   outcome: Utfall
@@ -206,8 +206,8 @@ decision:
   text: Grunngjeving
   text_help: Teksten går inn i vedtaksbrevet.
   statement: Fråsegn
-  statement_help: Teksten går inn i brevet til føretaket.
-  decide_help: Forslaget er fylt inn. Du kan endre det før du gjer vedtaket. Føretaket får brevet med ein gong.
+  statement_help: Teksten går inn i brevet til søkjaren.
+  decide_help: Forslaget er fylt inn. Du kan endre det før du gjer vedtaket. Brevet blir skrive med ein gong.
   decline_reason: Kvifor blir det sendt tilbake?
   proposed: 'Forslag: {outcome}'
   by: Vedteke av {name} {day}

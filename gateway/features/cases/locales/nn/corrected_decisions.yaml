@@ -11,9 +11,9 @@ field:
   same_number: Kvart vilkår kan rettast, men ikkje fjernast eller delast. Trengst eit nytt vilkår, må saka opnast att.
   unchanged: Ingenting er endra.
 decision:
-  correct_words: For skrivefeil og andre openberre feil. Føretaket får eit nytt brev som er merkt som retta og erstattar det første. Utfallet og datoen for vedtaket står.
+  correct_words: For skrivefeil og andre openberre feil. Søkjaren får eit nytt brev som er merkt som retta og erstattar det første. Utfallet og datoen for vedtaket står.
   correct_conditions: Eitt vilkår på kvar linje, i same rekkjefølgje som før.
   corrected_what: Kva er retta?
-  corrected_help: Står i brevet til føretaket.
+  corrected_help: Står i brevet til søkjaren.
   appeal_anew: Rettinga endrar innhaldet i vedtaket. Klagefristen byrjar på nytt.
   corrected: 'Retta {day}: {what}'

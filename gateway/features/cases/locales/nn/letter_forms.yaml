@@ -10,7 +10,7 @@ picking:
   drop: Ta punktet ut av brevet
   enclose: Legg ved filer
   enclosures: Filer som følgjer brevet
-  addition_help: Føretaket får melding og eit oppdatert brev. Legg du til punkt, blir svarfristen minst {weeks} veker frå i dag.
+  addition_help: Søkjaren får melding og eit oppdatert brev. Legg du til punkt, blir svarfristen minst {weeks} veker frå i dag.
   send_addition: Send tillegget
 items:
   enclosure: Vedlegg til brevet

@@ -20,11 +20,11 @@ items:
   target_none: Saka som heilskap
   target_files: Innsende filer
   waive: Kva treng de ikkje lenger?
-  waive_help: Når ingen punkt står att, går saka vidare. Føretaket får e-post.
-  new_due_help: Til og med denne dagen. Føretaket får e-post.
+  waive_help: Når ingen punkt står att, går saka vidare. Søkjaren får beskjed.
+  new_due_help: Til og med denne dagen. Søkjaren får beskjed.
   prepare: Lagre utkast
   begun: '{letter} – utkast lagra {when}'
-  prepared: Utkast til mangelbrev, sist endra {when} av {name}. Føretaket ser det ikkje før det blir sendt.
+  prepared: Utkast til mangelbrev, sist endra {when} av {name}. Søkjaren ser det ikkje før det blir sendt.
   about: 'Gjeld: {what}'
   unanswered: Ikkje svart på
   value_answered: 'Svar: {value}'
@@ -64,7 +64,7 @@ versions:
   changes: Endra felt
 unanswered:
   title: Mangelbrev utan svar
-  lead: Mangelbrev der fristen er ute. Ei sak kan avsluttast når føretaket er varsla og varslingstida er gått.
+  lead: Mangelbrev der fristen er ute. Ei sak kan avsluttast når søkjaren er varsla og varslingstida er gått.
   none: Ingen mangelbrev er over fristen.
   due: Frist {day}
   told: Varsla {day}
@@ -80,7 +80,7 @@ unanswered:
     one: Avslutt 1 sak
     other: Avslutt {count} saker
   reason: Grunngjeving
-  reason_help: Står i brevet til kvart føretak.
+  reason_help: Står i brevet til kvar søkjar.
   outcome:
     closed: Avslutta
     would_close: Blir avslutta

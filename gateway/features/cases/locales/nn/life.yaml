@@ -43,7 +43,7 @@ timeline:
   answer_interim: Førebels svar sendt
 reason:
   limit_passed: Fristen er ute eller går ikkje.
-  closing_not_announced: Saka kan avsluttast utan svar når føretaket er varsla og varslingstida er ute.
+  closing_not_announced: Saka kan avsluttast utan svar når søkjaren er varsla og varslingstida er ute.
   nothing_to_appeal: Saka har ikkje eit vedtak ein kan klage på.
   appeal_not_late: Klaga kom i tide.
   appeal_sent_on: Klaga er send til klageinstansen.
@@ -53,22 +53,22 @@ reason:
   already_started: Oppstart er meld.
   not_yet: Tida er ikkje ute.
 refusal:
-  CaseChanged: "Saka er endra etter at du opna sida: føretaket har sendt noko, eller forslaget er eit anna. Les ho på nytt først."
+  CaseChanged: "Saka er endra etter at du opna sida: søkjaren har sendt noko, eller forslaget er eit anna. Les ho på nytt først."
   LimitPassed: Fristen er ute eller går ikkje, og kan ikkje forlengjast.
-  BadExtension: Den nye datoen må vere seinare enn den føretaket har fått.
-  ClosingNotAnnounced: Saka kan avsluttast utan svar når føretaket er varsla og varslingstida er ute.
+  BadExtension: Den nye datoen må vere seinare enn den søkjaren har fått.
+  ClosingNotAnnounced: Saka kan avsluttast utan svar når søkjaren er varsla og varslingstida er ute.
   NothingToAppeal: Saka har ikkje eit vedtak ein kan klage på.
   AppealElsewhere: Dette kan ikkje gjerast med klaga no.
 field:
   water_off: Vatnet er stengt, og ingen har bestilt at det blir sett på.
   somebody_comes: Nokon skal kome til eit bestilt oppdrag. Det blir avlyst.
   not_in_order: Grøfta var ikkje i orden sist vi såg på ho, og ingen ny synfaring er bestilt.
-  work_not_done: Arbeidet er godkjent, men ikkje meldt ferdig. Føretaket kan ikkje bestille eller levere noko meir i saka.
+  work_not_done: Arbeidet er godkjent, men ikkje meldt ferdig. Søkjaren kan ikkje bestille eller levere noko meir i saka.
   nobody_decides: Ingen andre enn du kan fatte vedtak, og ingen avgjer sitt eige forslag. La ein kollega foreslå.
   approvers_away: 'Alle som kan gjere vedtaket, er borte no. Dei får beskjed likevel. Hastar det, kan ein administrator gjere ein kollega til godkjennar.'
   question_open: Føretaket ventar på svar på eit spørsmål.
   date_not_later: Vel ein seinare dato.
-  short_notice: Føretaket får mindre enn tre yrkedagar på seg. Rett datoen, eller kryss av for at han er rett.
+  short_notice: Søkjaren får mindre enn tre yrkedagar på seg. Rett datoen, eller kryss av for at han er rett.
   far_ahead: Datoen er meir enn tolv veker fram i tid. Rett han, eller kryss av for at han er rett.
 documents:
   letter:
@@ -87,14 +87,14 @@ life:
   lapses_words: Seinast {day}
   started: Arbeidet starta
   reason: Grunngjeving
-  reason_help: Føretaket får lese ho.
-  reason_optional: Merknad til føretaket
+  reason_help: Søkjaren får lese ho.
+  reason_optional: Merknad til søkjaren
   until: Ny dato for svar
-  until_help: Føretaket får beskjed. Må gjerast før fristen går ut.
-  close_words: Saka blir avslutta og føretaket får beskjed.
-  close_unanswered_words: Føretaket får eit brev om at saka er avslutta utan svar, og at det trengst ein ny søknad.
+  until_help: Søkjaren får beskjed. Må gjerast før fristen går ut.
+  close_words: Saka blir avslutta og søkjaren får beskjed.
+  close_unanswered_words: Søkjaren får eit brev om at saka er avslutta utan svar, og at det trengst ein ny søknad.
   take_note: Ta til etterretning
-  take_note_words: Meldinga blir registrert, saka blir avslutta og føretaket får beskjed.
+  take_note_words: Meldinga blir registrert, saka blir avslutta og søkjaren får beskjed.
   closed_unapproved: Saka er avslutta utan at arbeidet er godkjent.
   noted: Vi har registrert meldinga. Saka er avslutta.
   reopen_words: Saka blir handsama på nytt. Grunngjevinga står i historikken.
@@ -130,7 +130,7 @@ appeals:
   work_goes_on: Løyvet gjeld medan vi handsamar klaga, så de kan arbeide vidare. Meld arbeidet ferdig når klaga er avgjord.
   send: Send klaga
   view: Vår vurdering
-  view_help: Står i brevet til klageinstansen. Føretaket får kopi.
+  view_help: Står i brevet til klageinstansen. Søkjaren får kopi.
   with_body: Klaga ligg hos klageinstansen, som avgjer ho.
   awaited: Klageinstansen har klaga. Skriv inn kva han kom til når svaret er her.
   found: Kva kom klageinstansen til?

@@ -8,7 +8,7 @@ objections:
     one: Sjå avviket
     other: Sjå {count} avvik
   blocked_by: "Årsak: {kind}"
-  reopen_words: Meldinga blir behandla på nytt, og føretaket får melding. Eit gebyr blir kreditert, og bestillingar som ventar, blir avbestilte.
+  reopen_words: Meldinga blir behandla på nytt, og søkjaren får melding. Eit gebyr blir kreditert, og bestillingar som ventar, blir avbestilte.
   kind:
     opinion_answered: Uttale er gitt
     opinion_open: Ventar på uttale
@@ -21,7 +21,7 @@ field:
   unread_message: Føretaket har sendt ei melding. Les henne i saka, og stadfest.
   survey_differs: Innmålinga avvik frå løyvet. Sjå avvika i saka, og stadfest.
   survey_pending: Innmålinga er ikkje samanlikna med løyvet enno. Vent litt, eller stadfest.
-  difference_unexplained: Føretaket har ikkje forklart avviket i innmålinga. Skriv kvifor det kan godtakast, eller send innmålinga tilbake.
+  difference_unexplained: Søkjaren har ikkje forklart avviket i innmålinga. Skriv kvifor det kan godtakast, eller send innmålinga tilbake.
 action:
   reopen_notice: Angre og opne meldinga att
 timeline:

@@ -8,7 +8,7 @@ queue:
     mine: Tildelt meg
     ufordelte: Utan saksbehandlar
     godkjenning: Til godkjenning
-    hos-foretak: Hos føretaket
+    hos-foretak: Hos søkjaren
     alle: Alle
 firms:
   title: Føretak

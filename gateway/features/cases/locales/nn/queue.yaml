@@ -23,7 +23,7 @@ queue:
     type: Sakstype
     title: Tittel
     place: Stad
-    firm: Føretak
+    firm: Søkjar
     status: Status
     due: Frist
     submitted: Innsend
@@ -61,4 +61,4 @@ queue:
     take: Ta saka
     approve: Godkjenn forslaget
     stale: Saka er endra. Førehandsvis ho på nytt.
-    news_since: Føretaket har sendt noko etter at forslaget vart skrive.
+    news_since: Søkjaren har sendt noko etter at forslaget vart skrive.

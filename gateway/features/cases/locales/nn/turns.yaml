@@ -7,11 +7,11 @@ next:
     assign: Ta saka for å begynne.
     propose_decision: 'Vurder saka: be om opplysningar eller foreslå vedtak.'
     answer_statement: 'Vurder saka: be om opplysningar eller gje fråsegn.'
-    accept_supplement: Føretaket har svart. Les svara og godta dei, eller spør på nytt.
+    accept_supplement: Søkjaren har svart. Les svara og godta dei, eller spør på nytt.
     decide: 'Forslaget ventar på deg: gjer vedtak, eller send det tilbake.'
 decision:
   anyway: Foreslå vedtaket likevel
-  news_since: Føretaket har sendt noko nytt etter at forslaget vart skrive.
+  news_since: Søkjaren har sendt noko nytt etter at forslaget vart skrive.
   see_messages: Sjå meldingane
   returned: '{name} sende forslaget tilbake'
 take_over:

@@ -159,7 +159,7 @@ work:
   manholes: "Manholes in the survey: {count}. Each needs a manhole card."
   papers_missing: The work has been reported as complete. Documentation is missing.
   papers_unsent: Everything is uploaded. Submit the documentation for review.
-  papers_missing_staff: The firm must provide the rest of the documentation.
+  papers_missing_staff: The applicant must provide the rest of the documentation.
   start: Report start of work
   start_earlier: Did you start on an earlier date?
   started_on: When did the work start?
@@ -201,18 +201,18 @@ work:
   return_item: Needs correcting
   undo_item: Undo “Approve”
   mend: Something needs correcting. See the details under “Work”.
-  mend_staff: The firm must make a correction.
+  mend_staff: The applicant must make a correction.
   look_again: We are reviewing what you resubmitted. If the trench is open, do not backfill it yet.
-  look_again_staff: The firm has resubmitted something. Review it under “Documentation”.
+  look_again_staff: The applicant has resubmitted something. Review it under “Documentation”.
   check_reason: What must be corrected, or why is it not needed?
-  approve_all_words: The uploaded documentation will be approved, the case closed and the firm notified.
-  return_all_words: The firm will be notified of the items you have marked “Needs correcting”.
+  approve_all_words: The uploaded documentation will be approved, the case closed and the applicant notified.
+  return_all_words: The applicant will be notified of the items you have marked “Needs correcting”.
   return_first: First mark the items that need correcting.
   not_delivered:
     one: 1 item has not been uploaded
     other: "{count} items have not been uploaded"
-  accept_and_close: The work is reported as done. The attachments will be approved as its documentation, the case closed and the firm notified.
-  accept_words: The notice is in order. The firm will be notified.
+  accept_and_close: The work is reported as done. The attachments will be approved as its documentation, the case closed and the applicant notified.
+  accept_words: The notice is in order. The applicant will be notified.
   item:
     missing: Missing
     delivered: Uploaded

@@ -5,7 +5,7 @@ documentation:
     levert: To review
     mangler: Missing
   lead:
-    levert: Documentation from firms that has not been reviewed yet. Some trenches may still be open.
+    levert: What has been delivered and nobody has checked. In some places the trench may be open.
     mangler: The work has been reported as complete. Firms are reminded before the deadline.
   none:
     levert: All uploaded documentation has been reviewed.

@@ -159,7 +159,7 @@ work:
   manholes: 'Kummer i innmålingen: {count}. Hver av dem skal ha et kumkort.'
   papers_missing: Arbeidet er meldt ferdig. Dokumentasjon mangler.
   papers_unsent: Alt er levert. Send dokumentasjonen til kontroll.
-  papers_missing_staff: Foretaket skal levere resten av dokumentasjonen.
+  papers_missing_staff: Søkeren skal levere resten av dokumentasjonen.
   start: Meld oppstart
   start_earlier: Startet dere en tidligere dag?
   started_on: Når startet arbeidet?
@@ -201,18 +201,18 @@ work:
   return_item: Må rettes
   undo_item: Angre «Godkjenn»
   mend: Noe må rettes. Se hva det er under «Arbeidet».
-  mend_staff: Foretaket skal rette noe.
+  mend_staff: Søkeren skal rette noe.
   look_again: Vi ser på det dere har levert på nytt. Er grøften åpen, så vent med å fylle igjen.
-  look_again_staff: Foretaket har levert noe på nytt. Se på det under «Dokumentasjon».
+  look_again_staff: Søkeren har levert noe på nytt. Se på det under «Dokumentasjon».
   check_reason: Hva må rettes, eller hvorfor trengs den ikke?
-  approve_all_words: Det som er levert, godkjennes. Saken avsluttes, og foretaket får beskjed.
-  return_all_words: Foretaket får beskjed om delene du har merket «Må rettes».
+  approve_all_words: Det som er levert, godkjennes. Saken avsluttes, og søkeren får beskjed.
+  return_all_words: Søkeren får beskjed om delene du har merket «Må rettes».
   return_first: Merk først delene som må rettes.
   not_delivered:
     one: Én del er ikke levert
     other: '{count} deler er ikke levert'
-  accept_and_close: Arbeidet er meldt ferdig. Vedleggene godkjennes som dokumentasjon, saken avsluttes, og foretaket får beskjed.
-  accept_words: Meldingen er i orden. Foretaket får beskjed.
+  accept_and_close: Arbeidet er meldt ferdig. Vedleggene godkjennes som dokumentasjon, saken avsluttes, og søkeren får beskjed.
+  accept_words: Meldingen er i orden. Søkeren får beskjed.
   item:
     missing: Mangler
     delivered: Levert

@@ -5,7 +5,7 @@ documentation:
     levert: Til kontroll
     mangler: Mangler
   lead:
-    levert: Det foretak har levert, og ingen har sett på. Noen steder kan grøften stå åpen.
+    levert: Det som er levert, og ingen har sett på. Noen steder kan grøften stå åpen.
     mangler: Arbeidet er meldt ferdig. Foretakene får en påminning før fristen.
   none:
     levert: Alt som er levert, er kontrollert.

@@ -159,7 +159,7 @@ work:
   manholes: 'Kummar i innmålinga: {count}. Kvar av dei skal ha eit kumkort.'
   papers_missing: Arbeidet er meldt ferdig. Dokumentasjon manglar.
   papers_unsent: Alt er levert. Send dokumentasjonen til kontroll.
-  papers_missing_staff: Føretaket skal levere resten av dokumentasjonen.
+  papers_missing_staff: Søkjaren skal levere resten av dokumentasjonen.
   start: Meld oppstart
   start_earlier: Starta de ein tidlegare dag?
   started_on: Når starta arbeidet?
@@ -201,18 +201,18 @@ work:
   return_item: Må rettast
   undo_item: Angre «Godkjenn»
   mend: Noko må rettast. Sjå kva det er under «Arbeidet».
-  mend_staff: Føretaket skal rette noko.
+  mend_staff: Søkjaren skal rette noko.
   look_again: Vi ser på det de har levert på nytt. Er grøfta open, så vent med å fylle att.
-  look_again_staff: Føretaket har levert noko på nytt. Sjå på det under «Dokumentasjon».
+  look_again_staff: Søkjaren har levert noko på nytt. Sjå på det under «Dokumentasjon».
   check_reason: Kva må rettast, eller kvifor trengst han ikkje?
-  approve_all_words: Det som er levert, blir godkjent. Saka blir avslutta, og føretaket får beskjed.
-  return_all_words: Føretaket får beskjed om delane du har merkt «Må rettast».
+  approve_all_words: Det som er levert, blir godkjent. Saka blir avslutta, og søkjaren får beskjed.
+  return_all_words: Søkjaren får beskjed om delane du har merkt «Må rettast».
   return_first: Merk først delane som må rettast.
   not_delivered:
     one: Éin del er ikkje levert
     other: '{count} delar er ikkje leverte'
-  accept_and_close: Arbeidet er meldt ferdig. Vedlegga blir godkjende som dokumentasjon, saka blir avslutta, og føretaket får beskjed.
-  accept_words: Meldinga er i orden. Føretaket får beskjed.
+  accept_and_close: Arbeidet er meldt ferdig. Vedlegga blir godkjende som dokumentasjon, saka blir avslutta, og søkjaren får beskjed.
+  accept_words: Meldinga er i orden. Søkjaren får beskjed.
   item:
     missing: Manglar
     delivered: Levert

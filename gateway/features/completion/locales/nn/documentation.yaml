@@ -5,7 +5,7 @@ documentation:
     levert: Til kontroll
     mangler: Manglar
   lead:
-    levert: Det føretak har levert, og ingen har sett på. Nokre stader kan grøfta stå open.
+    levert: Det som er levert, og ingen har sett på. Nokre stader kan grøfta stå open.
     mangler: Arbeidet er meldt ferdig. Føretaka får ei påminning før fristen.
   none:
     levert: Alt som er levert, er kontrollert.

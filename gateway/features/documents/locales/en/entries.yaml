@@ -11,7 +11,7 @@ journal:
     incoming: Sender
     outgoing: Recipient
     either: Sender or recipient
-  correspondent_help: Leave it empty for the firm that has the case.
+  correspondent_help: Leave it empty for the applicant that has the case.
 correction:
   title: Correct the entry
   history: Corrections

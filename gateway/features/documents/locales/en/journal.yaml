@@ -25,8 +25,8 @@ journal:
     N: Internal, to be followed up
     X: Internal
   type_help:
-    I: Received on paper or by email. The firm can see it once the file has been checked.
-    U: The firm can see it once the file has been checked, and is notified by email.
+    I: Came on paper or by email. Any firm on the case can see it once the file has been checked.
+    U: A firm can see it once the file has been checked, and gets an email. To a private person it must be posted.
     N: Only visible to staff. It stays marked for follow-up until someone has dealt with it.
     X: Only visible to staff.
   title: Title

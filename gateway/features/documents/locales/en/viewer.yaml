@@ -18,7 +18,7 @@ viewer:
   known: Length of the first line, in metres
   anew: Start again
   mark: Mark a deficiency
-  mark_help: "Select a point on the drawing. This adds an item to the deficiency letter, and the firm sees the mark when it reads the item. With a keyboard: select the drawing, move the crosshair with the arrow keys and press Enter."
+  mark_help: "Select a point on the drawing. This adds an item to the deficiency letter, and the applicant sees the mark when it reads the item. With a keyboard: select the drawing, move the crosshair with the arrow keys and press Enter."
   marked: Marked on this page
   as_text: Read as text
   as_picture: Show image

@@ -25,8 +25,8 @@ journal:
     N: Internt, skal følges opp
     X: Internt
   type_help:
-    I: Kom på papir eller e-post. Foretaket ser det når filen er kontrollert.
-    U: Foretaket ser det når filen er kontrollert, og får e-post.
+    I: Kom på papir eller e-post. Foretak i saken ser det når filen er kontrollert.
+    U: Et foretak ser det når filen er kontrollert, og får e-post. Til en privatperson må det sendes i posten.
     N: Bare ansatte ser det. Står til oppfølging til noen har gjort det som trengs.
     X: Bare ansatte ser det.
   title: Tittel

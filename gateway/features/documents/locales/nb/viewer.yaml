@@ -18,7 +18,7 @@ viewer:
   known: Lengden av den første streken, i meter
   anew: Begynn på nytt
   mark: Merk en mangel
-  mark_help: 'Trykk på stedet. Da får mangelbrevet et punkt, og foretaket ser merket når det leser punktet. Med tastaturet: velg tegningen, flytt krysset med piltastene og trykk Enter.'
+  mark_help: "Trykk på stedet. Da får mangelbrevet et punkt, og søkeren ser merket når det leser punktet. Med tastaturet: velg tegningen, flytt krysset med piltastene og trykk Enter."
   marked: Merket på denne siden
   as_text: Les som tekst
   as_picture: Vis bildet

@@ -11,7 +11,7 @@ journal:
     incoming: Avsendar
     outgoing: Mottakar
     either: Avsendar eller mottakar
-  correspondent_help: Lat feltet stå tomt om det er føretaket som har saka.
+  correspondent_help: Lat feltet stå tomt om det er søkjaren som har saka.
 correction:
   title: Rett journalposten
   history: Rettingar

@@ -25,8 +25,8 @@ journal:
     N: Internt, skal følgjast opp
     X: Internt
   type_help:
-    I: Kom på papir eller e-post. Føretaket ser det når fila er kontrollert.
-    U: Føretaket ser det når fila er kontrollert, og får e-post.
+    I: Kom på papir eller e-post. Føretak i saka ser det når fila er kontrollert.
+    U: Eit føretak ser det når fila er kontrollert, og får e-post. Til ein privatperson må det sendast i posten.
     N: Berre tilsette ser det. Står til oppfølging til nokon har gjort det som trengst.
     X: Berre tilsette ser det.
   title: Tittel

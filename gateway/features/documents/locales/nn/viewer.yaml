@@ -18,7 +18,7 @@ viewer:
   known: Lengda av den første streken, i meter
   anew: Byrj på nytt
   mark: Merk ein mangel
-  mark_help: 'Trykk på staden. Då får mangelbrevet eit punkt, og føretaket ser merket når det les punktet. Med tastaturet: vel teikninga, flytt krysset med piltastane og trykk Enter.'
+  mark_help: "Trykk på staden. Då får mangelbrevet eit punkt, og søkjaren ser merket når det les punktet. Med tastaturet: vel teikninga, flytt krysset med piltastane og trykk Enter."
   marked: Merkt på denne sida
   as_text: Les som tekst
   as_picture: Vis biletet

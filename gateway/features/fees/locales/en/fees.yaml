@@ -34,7 +34,7 @@ fees:
   sum: 'Total for the period: {amount} plus {vat} in VAT'
   download: Download as CSV
   date: Date
-  firm: Firm
+  firm: Payer
   job: Property and client
   net: Excluding VAT
   remark: Remark

@@ -34,7 +34,7 @@ fees:
   sum: 'Sum i perioden: {amount} pluss {vat} i mva.'
   download: Last ned som CSV
   date: Dato
-  firm: Foretak
+  firm: Betaler
   job: Eiendom og kunde
   net: Uten mva.
   remark: Merknad

@@ -34,7 +34,7 @@ fees:
   sum: 'Sum i perioden: {amount} pluss {vat} i mva.'
   download: Last ned som CSV
   date: Dato
-  firm: Føretak
+  firm: Betalar
   job: Eigedom og kunde
   net: Utan mva.
   remark: Merknad

@@ -51,12 +51,12 @@ requests:
   grant: Grant
   refuse: Refuse
 reason:
-  time_requested: The firm has asked for more time. Answer that first.
+  time_requested: The applicant has asked for more time. Answer that first.
 field:
   not_after_deadline: Choose a day after the current deadline.
   letter_extension_too_long: The deadline can be moved by at most twelve weeks at a time.
   permit_extension_too_long: The deadline can be moved by at most one year at a time.
-  why_refused: Explain why the firm does not get more time.
+  why_refused: Explain why the applicant does not get more time.
 refusal:
   FirmRequestNotFound: We cannot find the request.
   FirmRequestSettled: The request has been answered or withdrawn, or no longer applies.
@@ -68,7 +68,7 @@ refusal_detail:
   NoMatchingCase: Check both the case number and the address or name against a letter in the case.
   TooManyTakeovers: Try again in {wait}.
 timeline:
-  time_requested: The firm asked for more time
+  time_requested: The applicant asked for more time
   time_granted: More time was granted
   time_refused: More time was refused
   time_withdrawn: The request for more time was withdrawn

@@ -51,12 +51,12 @@ requests:
   grant: Innvilg
   refuse: Avslå
 reason:
-  time_requested: Foretaket har bedt om mer tid. Svar på det først.
+  time_requested: Søkeren har bedt om mer tid. Svar på det først.
 field:
   not_after_deadline: Velg en dag etter fristen som gjelder nå.
   letter_extension_too_long: Fristen kan flyttes høyst tolv uker om gangen.
   permit_extension_too_long: Fristen kan flyttes høyst ett år om gangen.
-  why_refused: Skriv hvorfor foretaket ikke får mer tid.
+  why_refused: Skriv hvorfor søkeren ikke får mer tid.
 refusal:
   FirmRequestNotFound: Vi finner ikke forespørselen.
   FirmRequestSettled: Forespørselen er besvart, trukket eller ikke lenger aktuell.
@@ -68,7 +68,7 @@ refusal_detail:
   NoMatchingCase: Sjekk både saksnummeret og adressen eller navnet mot et brev i saken.
   TooManyTakeovers: Prøv igjen om {wait}.
 timeline:
-  time_requested: Foretaket ba om mer tid
+  time_requested: Søkeren ba om mer tid
   time_granted: Mer tid er innvilget
   time_refused: Mer tid er avslått
   time_withdrawn: Forespørselen om mer tid er trukket

@@ -51,12 +51,12 @@ requests:
   grant: Innvilg
   refuse: Avslå
 reason:
-  time_requested: Føretaket har bede om meir tid. Svar på det først.
+  time_requested: Søkjaren har bede om meir tid. Svar på det først.
 field:
   not_after_deadline: Vel ein dag etter fristen som gjeld no.
   letter_extension_too_long: Fristen kan flyttast høgst tolv veker om gongen.
   permit_extension_too_long: Fristen kan flyttast høgst eitt år om gongen.
-  why_refused: Skriv kvifor føretaket ikkje får meir tid.
+  why_refused: Skriv kvifor søkjaren ikkje får meir tid.
 refusal:
   FirmRequestNotFound: Vi finn ikkje førespurnaden.
   FirmRequestSettled: Førespurnaden er svara på, trekt eller ikkje lenger aktuell.
@@ -68,7 +68,7 @@ refusal_detail:
   NoMatchingCase: Sjekk både saksnummeret og adressa eller namnet mot eit brev i saka.
   TooManyTakeovers: Prøv igjen om {wait}.
 timeline:
-  time_requested: Føretaket bad om meir tid
+  time_requested: Søkjaren bad om meir tid
   time_granted: Meir tid er innvilga
   time_refused: Meir tid er avslått
   time_withdrawn: Førespurnaden om meir tid er trekt

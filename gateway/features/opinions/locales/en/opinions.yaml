@@ -1,7 +1,7 @@
 opinions:
   title: Internal opinions
   menu: Opinions
-  internal: The firm sees neither questions nor answers.
+  internal: The applicant sees neither questions nor answers.
   deadline_runs: The processing time keeps running while you wait.
   ask: Ask another unit for an opinion
   unit: Which unit do you ask?

@@ -1,7 +1,7 @@
 opinions:
   title: Interne uttalelser
   menu: Uttalelser
-  internal: Foretaket ser verken spørsmål eller svar.
+  internal: Søkeren ser verken spørsmål eller svar.
   deadline_runs: Saksbehandlingstiden løper mens du venter.
   ask: Be en annen enhet om uttalelse
   unit: Hvem spør du?

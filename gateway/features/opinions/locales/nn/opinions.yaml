@@ -1,7 +1,7 @@
 opinions:
   title: Interne uttalar
   menu: Uttalar
-  internal: Føretaket ser korkje spørsmål eller svar.
+  internal: Søkjaren ser korkje spørsmål eller svar.
   deadline_runs: Saksbehandlingstida går medan du ventar.
   ask: Be ei anna eining om uttale
   unit: Kven spør du?

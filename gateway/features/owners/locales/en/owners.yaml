@@ -19,7 +19,7 @@ owner:
   get_plumber: Give the case number to your plumber, who reports to us when the work is done.
   shielded: The text is restricted and is not shown by link. Please contact us.
   conditions: Conditions
-  appeal_by: You can appeal until {day}
+  appeal_by: You can appeal within {weeks} weeks of receiving the decision
   appeal_how: Write to us with what you want changed, and why. You can ask to see the documents, and to have the decision deferred until the appeal is decided.
   appeal_body: "Appeal body: {body}."
   state:

@@ -19,7 +19,7 @@ owner:
   get_plumber: Gi saksnummeret til rørleggeren, som melder fra til oss når arbeidet er gjort.
   shielded: Teksten er skjermet og vises ikke med lenke. Ta kontakt med oss.
   conditions: Vilkår
-  appeal_by: Du kan klage til og med {day}
+  appeal_by: Du kan klage innen {weeks} uker fra du fikk vedtaket
   appeal_how: Skriv til oss hva du vil ha endret, og hvorfor. Du kan be om å se dokumentene, og om at vedtaket utsettes til klagen er avgjort.
   appeal_body: "Klageinstans: {body}."
   state:

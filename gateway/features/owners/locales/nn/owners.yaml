@@ -19,7 +19,7 @@ owner:
   get_plumber: Gi saksnummeret til røyrleggjaren, som melder frå til oss når arbeidet er gjort.
   shielded: Teksten er skjerma og blir ikkje vist med lenkje. Ta kontakt med oss.
   conditions: Vilkår
-  appeal_by: Du kan klage til og med {day}
+  appeal_by: Du kan klage innan {weeks} veker frå du fekk vedtaket
   appeal_how: Skriv til oss kva du vil ha endra, og kvifor. Du kan be om å sjå dokumenta, og om at vedtaket blir utsett til klaga er avgjord.
   appeal_body: "Klageinstans: {body}."
   state:

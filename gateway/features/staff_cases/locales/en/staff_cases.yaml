@@ -1,23 +1,37 @@
 register_case:
   title: Register an application
   lead: For applications that came on paper, by e-mail or from a private person.
-  scan_next: You attach the application itself on the next page.
   channel: How did it come?
   channels:
     paper: On paper
     email: By e-mail
     in_person: In person
-  received_help: The deadline counts from this day.
+  received_help: The deadline and the price count from this day.
   name: The applicant's name
   postal_address: Postal address
-  postal_help: Separate the lines with commas.
-  place: The property's address
-  cadastral: Cadastral number
-  cadastral_help: Needed if we cannot find the address. For example 4601-164/123.
+  postal_help: As on the envelope, with the postcode and town on a line of their own.
   answers: Answers from the application
   submit: Register the case
   attach: Attach a firm to the case
-  by_post: "The portal does not send this case's letters. Open them under Documents, and send them by post or e-mail to:"
+  scan: Scanned copy
+  scan_help: You can choose several files.
+  scan_again: Choose the file again.
+  scan_title: "Scanned copy: {type}"
+  scan_refused: The case is registered as {number}, but {file} was not attached.
+  reference_help: Without a case number, no case in the portal changes. Leave it empty only if the case is not in the portal.
+  outside: The property is outside our area
+  outside_yes: The municipality number is correct
+  fee_help: The price on the day of receipt applies. If the case type had no price then, no fee is charged.
+  no_price: The case type has no price today. Unless it had one on the day of receipt, no fee is charged.
+  listed_fee: Price on the day of receipt
+  no_fee: No price, so no fee
+  applicant: Applicant
+  correct: Correct the name, address or answers
+  correct_lead: Letters that are already written do not change. They get a cover sheet with the correct name and address when they are printed.
+  correct_reason: Why is it corrected?
+  correct_submit: Save the correction
+  internal: Only staff can read it.
+  cancel_words: For a case that was registered twice or by mistake. No fee is charged, and its waiting letters are not to be sent.
 repair:
   new: Give notice of a repair order
   lead: The owner first gets an advance notice, with time to comment.
@@ -47,9 +61,24 @@ repair:
   send_order: Issue the order
 field:
   received_on_range: Choose today or a day in the past year.
+  received_ahead: The day of receipt cannot be after today.
+  received_before_case: The case was received on {day}. Choose that day or a later one.
+  received_before_letter: The deficiency letter was written on {day}. Choose that day or a later one.
+  received_before_decision: The decision was made on {day}. Choose that day or a later one.
+  decided_after_appeal: The decision in that case is newer than the appeal. Check the case number and the day of receipt.
+  already_appealed: The decision is already under appeal. Add this appeal to that case as a document, and handle them together.
+  reference_fixed: The case already refers to another case. If that is the wrong one, cancel the registration and register it again.
+  answer_decided: The case is decided, so only the name and the postal address can be corrected.
+  postcode_missing: Put the postcode and town on a line of their own.
+  postal_lines: Write the address on at most four lines.
+  case_without_firm: The case has no firm that could hand it over. Contact us, and we can attach you to it.
+  tick_answered: Tick the items that are answered.
+  text_or_scan: Write what the applicant answered, or attach a copy.
+  tick_letters: Tick at least one letter.
+  sent_on_range: Choose a day from when the letter in case {number} was written up to today.
   deadline_range: Choose a day from tomorrow to three years ahead.
   owner_may_comment: The owner may still comment. Wait, or tick the box.
-  property_not_found: "We did not find one single property. Check the address, or enter the cadastral number like this: 4601-164/123."
+  property_not_found: We did not find one single property. Choose an address from the list, or enter the cadastral number.
 timeline:
   register: Registered by the utility
   send_advance_notice: Advance notice given

@@ -1,23 +1,37 @@
 register_case:
   title: Registrer søknad
   lead: For søknader som kom på papir, på e-post eller fra en privatperson.
-  scan_next: Du legger ved selve søknaden på neste side.
   channel: Hvordan kom den?
   channels:
     paper: På papir
     email: På e-post
     in_person: Ved oppmøte
-  received_help: Fristen regnes fra denne dagen.
+  received_help: Fristen og prisen regnes fra denne dagen.
   name: Søkerens navn
   postal_address: Postadresse
-  postal_help: Skill linjene med komma.
-  place: Eiendommens adresse
-  cadastral: Matrikkelnummer
-  cadastral_help: Trengs hvis vi ikke finner adressen. For eksempel 4601-164/123.
+  postal_help: Som på konvolutten, med postnummer og poststed på egen linje.
   answers: Svar fra søknaden
   submit: Registrer saken
   attach: Knytt et foretak til saken
-  by_post: "Portalen sender ikke brevene i denne saken. Åpne dem under Dokumenter, og send dem i posten eller på e-post til:"
+  scan: Skannet kopi
+  scan_help: Du kan velge flere filer.
+  scan_again: Velg filen på nytt.
+  scan_title: "Skannet kopi: {type}"
+  scan_refused: Saken er registrert som {number}, men {file} ble ikke lagt ved.
+  reference_help: Uten saksnummer blir ingen sak i portalen endret. La feltet stå tomt bare når saken ikke finnes i portalen.
+  outside: Eiendommen ligger utenfor området vårt
+  outside_yes: Kommunenummeret er riktig
+  fee_help: Det er prisen på mottaksdagen som gjelder. Hadde sakstypen ingen pris da, blir det ikke gebyr.
+  no_price: Sakstypen har ingen pris i dag. Hadde den heller ingen på mottaksdagen, blir det ikke gebyr.
+  listed_fee: Pris på mottaksdagen
+  no_fee: Ingen pris, så ingen gebyr
+  applicant: Søker
+  correct: Rett navn, adresse eller svar
+  correct_lead: Brev som alt er skrevet, endres ikke. De får et forsideark med riktig navn og adresse når de skrives ut.
+  correct_reason: Hvorfor rettes det?
+  correct_submit: Lagre rettingen
+  internal: Bare ansatte kan lese det.
+  cancel_words: For en sak som er registrert to ganger eller ved en feil. Det blir ikke gebyr, og brevene som venter, skal ikke sendes.
 repair:
   new: Varsle om pålegg
   lead: Eieren får først et forhåndsvarsel, med frist til å uttale seg.
@@ -47,9 +61,24 @@ repair:
   send_order: Gi pålegg
 field:
   received_on_range: Velg i dag eller en dag det siste året.
+  received_ahead: Mottaksdagen kan ikke være etter i dag.
+  received_before_case: Saken ble mottatt {day}. Velg den dagen eller en senere.
+  received_before_letter: Mangelbrevet ble skrevet {day}. Velg den dagen eller en senere.
+  received_before_decision: Vedtaket ble fattet {day}. Velg den dagen eller en senere.
+  decided_after_appeal: Vedtaket i den saken er nyere enn klagen. Sjekk saksnummeret og mottaksdagen.
+  already_appealed: Vedtaket er allerede påklaget. Legg denne klagen til som dokument i den saken, og behandle dem sammen.
+  reference_fixed: Saken er alt knyttet til en annen sak. Er det feil sak, annullerer du registreringen og registrerer på nytt.
+  answer_decided: Saken er avgjort, så bare navn og postadresse kan rettes.
+  postcode_missing: Skriv postnummer og poststed på en egen linje.
+  postal_lines: Skriv adressen på høyst fire linjer.
+  case_without_firm: Saken har ikke noe foretak som kan gi den fra seg. Ta kontakt med oss, så kan vi knytte dere til den.
+  tick_answered: Kryss av for punktene som er besvart.
+  text_or_scan: Skriv hva søkeren svarte, eller legg ved en kopi.
+  tick_letters: Kryss av for minst ett brev.
+  sent_on_range: Velg en dag fra brevet i sak {number} ble skrevet, til og med i dag.
   deadline_range: Velg en dag fra i morgen til tre år fram.
   owner_may_comment: Eieren kan fortsatt uttale seg. Vent, eller kryss av.
-  property_not_found: "Vi fant ikke én bestemt eiendom. Sjekk adressen, eller skriv matrikkelnummeret slik: 4601-164/123."
+  property_not_found: Vi fant ikke én bestemt eiendom. Velg en adresse fra listen, eller skriv gårds- og bruksnummer.
 timeline:
   register: Registrert av vannverket
   send_advance_notice: Forhåndsvarsel er gitt

@@ -1,23 +1,37 @@
 register_case:
   title: Registrer søknad
   lead: For søknader som kom på papir, på e-post eller frå ein privatperson.
-  scan_next: Du legg ved sjølve søknaden på neste side.
   channel: Korleis kom han?
   channels:
     paper: På papir
     email: På e-post
     in_person: Ved oppmøte
-  received_help: Fristen blir rekna frå denne dagen.
+  received_help: Fristen og prisen blir rekna frå denne dagen.
   name: Namnet på søkjaren
   postal_address: Postadresse
-  postal_help: Skil linjene med komma.
-  place: Adressa til eigedomen
-  cadastral: Matrikkelnummer
-  cadastral_help: Trengst om vi ikkje finn adressa. Til dømes 4601-164/123.
+  postal_help: Som på konvolutten, med postnummer og poststad på eiga linje.
   answers: Svar frå søknaden
   submit: Registrer saka
   attach: Knyt eit føretak til saka
-  by_post: "Portalen sender ikkje breva i denne saka. Opne dei under Dokument, og send dei i posten eller på e-post til:"
+  scan: Skanna kopi
+  scan_help: Du kan velje fleire filer.
+  scan_again: Vel fila på nytt.
+  scan_title: "Skanna kopi: {type}"
+  scan_refused: Saka er registrert som {number}, men {file} vart ikkje lagd ved.
+  reference_help: Utan saksnummer blir inga sak i portalen endra. Lat feltet stå tomt berre når saka ikkje finst i portalen.
+  outside: Eigedomen ligg utanfor området vårt
+  outside_yes: Kommunenummeret er rett
+  fee_help: Det er prisen på mottaksdagen som gjeld. Hadde sakstypen ingen pris då, blir det ikkje gebyr.
+  no_price: Sakstypen har ingen pris i dag. Hadde han heller ingen på mottaksdagen, blir det ikkje gebyr.
+  listed_fee: Pris på mottaksdagen
+  no_fee: Ingen pris, så ikkje gebyr
+  applicant: Søkjar
+  correct: Rett namn, adresse eller svar
+  correct_lead: Brev som alt er skrivne, blir ikkje endra. Dei får eit framsideark med rett namn og adresse når dei blir skrivne ut.
+  correct_reason: Kvifor blir det retta?
+  correct_submit: Lagre rettinga
+  internal: Berre tilsette kan lese det.
+  cancel_words: For ei sak som er registrert to gonger eller ved ein feil. Det blir ikkje gebyr, og breva som ventar, skal ikkje sendast.
 repair:
   new: Varsle om pålegg
   lead: Eigaren får først eit førehandsvarsel, med frist til å uttale seg.
@@ -47,9 +61,24 @@ repair:
   send_order: Gi pålegg
 field:
   received_on_range: Vel i dag eller ein dag det siste året.
+  received_ahead: Mottaksdagen kan ikkje vere etter i dag.
+  received_before_case: Saka vart motteken {day}. Vel den dagen eller ein seinare.
+  received_before_letter: Mangelbrevet vart skrive {day}. Vel den dagen eller ein seinare.
+  received_before_decision: Vedtaket vart gjort {day}. Vel den dagen eller ein seinare.
+  decided_after_appeal: Vedtaket i den saka er nyare enn klaga. Sjekk saksnummeret og mottaksdagen.
+  already_appealed: Vedtaket er alt påklaga. Legg denne klaga til som dokument i den saka, og behandle dei saman.
+  reference_fixed: Saka er alt knytt til ei anna sak. Er det feil sak, annullerer du registreringa og registrerer på nytt.
+  answer_decided: Saka er avgjord, så berre namn og postadresse kan rettast.
+  postcode_missing: Skriv postnummer og poststad på ei eiga linje.
+  postal_lines: Skriv adressa på høgst fire linjer.
+  case_without_firm: Saka har ikkje noko føretak som kan gi henne frå seg. Ta kontakt med oss, så kan vi knyte dykk til henne.
+  tick_answered: Kryss av for punkta som er svara på.
+  text_or_scan: Skriv kva søkjaren svara, eller legg ved ein kopi.
+  tick_letters: Kryss av for minst eitt brev.
+  sent_on_range: Vel ein dag frå brevet i sak {number} vart skrive, til og med i dag.
   deadline_range: Vel ein dag frå i morgon til tre år fram.
   owner_may_comment: Eigaren kan framleis uttale seg. Vent, eller kryss av.
-  property_not_found: "Vi fann ikkje éin bestemt eigedom. Sjekk adressa, eller skriv matrikkelnummeret slik: 4601-164/123."
+  property_not_found: Vi fann ikkje éin bestemt eigedom. Vel ei adresse frå lista, eller skriv gards- og bruksnummer.
 timeline:
   register: Registrert av vassverket
   send_advance_notice: Førehandsvarsel er gitt

@@ -7,9 +7,37 @@ by_post:
     how: Reply by post or e-mail, and give the case number. If you need more time, tell us before the deadline.
     marked: See page {page} of the document.
   decision:
+    appeal_stands: The deadline for an appeal is the same as for the first letter about the decision.
     appeal_how: Send us the appeal in writing, by post or e-mail. Say which decision you appeal, what you want changed, and why (section 32 of the Public Administration Act).
   acceptance:
     next: Tell us which firm will do the work, unless it is already done.
   closing:
     asked: We asked for information on {asked}, with the deadline {due}, but have not had a complete answer.
     next: To have the work considered, you must send a new application.
+  completion:
+    nature: This letter confirms only what it states. Those who did the work are responsible for its quality. It is not a certificate of completion under the Planning and Building Act.
+  cover:
+    title: Enclosure
+    enclosed: "Enclosed: {title}"
+  # The first paragraph of each kind of record that is posted.
+  record:
+    extend: "We need more time for the case, and expect to answer by {day}. The reason is:"
+    set_answer_date: The deadline for replying to the deficiency letter is now {day}.
+    time_granted: You have asked for more time. The new deadline is {day}.
+    time_refused: "You have asked for more time. We cannot grant it, so the deadline is unchanged. The reason is:"
+    waive_items: You need not reply to the items below. Any other items in the deficiency letter still apply.
+    withdraw_letter: We withdraw the deficiency letter and continue with the case. You need not reply to the items below.
+    remind: The deadline for replying to the deficiency letter was {day}. Unless we have a reply within ten working days of sending this letter, we may close the case without considering it.
+    remind_of_documentation: The work is reported as completed, but some documentation is missing. The deadline is {day}. Contact us if you are unsure what remains.
+    remind_of_duty: We remind you of the obligation below, which follows from the permit. The deadline is {day}. Write to us when it is fulfilled.
+    warn_of_lapse: We have no report that the work has started. Unless it starts by {day}, the permit lapses. Tell us when it has begun.
+    lapse: The work was not reported as started in time, and the permit no longer applies. To do the work, you must apply again.
+    return_documentation: We cannot approve the documentation yet. Correct what is listed below, and send it to us by {day}.
+    close: We have closed the case.
+    reopen: "We have reopened the case. The reason is:"
+    reopen_notice: "Our answer to the notice no longer applies, and we are handling it again. Do not start the work until you have a new answer. The reason is:"
+    admit_appeal: The appeal came after the deadline, but we will consider it (Public Administration Act section 31).
+    reject_appeal: "We dismiss the appeal, and the decision remains in force. You may appeal this dismissal to us in writing within three weeks of receiving this letter. The reason for it is:"
+    send_on_appeal: We have not changed the decision, and have forwarded the appeal to the appeal body, which will decide it.
+    overturn_decision: The appeal has succeeded. The decision no longer applies, and the case is being handled again.
+    uphold_decision: The appeal body has decided the appeal, and the decision remains in force.

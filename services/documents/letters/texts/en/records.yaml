@@ -24,6 +24,14 @@ record:
     via: Link sent to
     agent: Authorised firm
   title:
+    attach_firm: A firm has been attached to the case
+    message_by_post: Letter to the applicant
+    correct_registration: The registration has been corrected
+    cancel_registration: The registration has been cancelled
+    remind: Warning that the case may be closed
+    remind_of_documentation: Reminder of documentation
+    remind_of_duty: Reminder of an obligation
+    warn_of_lapse: Warning that the permit will lapse
     application: 'Submitted form: {type}'
     answer: Answer to request for information {letter}
     supplement: Additional information
@@ -75,3 +83,6 @@ record:
   registered: This document reproduces what is registered in Entreprenørportalen.
   authority: The recipient of the link has confirmed being the owner, and that the firm is authorised to apply in this case.
   link_proves: The answer shows that someone has access to the phone or mailbox that the link was sent to. It does not prove identity.
+  registered_by: Registered by
+  received: Received
+  other_party: Another party

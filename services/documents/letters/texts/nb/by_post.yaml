@@ -7,9 +7,37 @@ by_post:
     how: Send svaret i posten eller på e-post, og oppgi saksnummeret. Trenger dere lengre tid, må dere si fra før fristen.
     marked: Se side {page} av dokumentet.
   decision:
+    appeal_stands: Klagefristen er den samme som for det første brevet om vedtaket.
     appeal_how: Klagen skal være skriftlig og sendes til oss i posten eller på e-post. Skriv hvilket vedtak dere klager på, hva dere ønsker endret, og hvorfor (forvaltningsloven § 32).
   acceptance:
     next: Si fra til oss hvilket foretak som gjør arbeidet, hvis det ikke alt er gjort.
   closing:
     asked: Vi ba om opplysninger {asked}, med svarfrist {due}, men har ikke fått svar på alt.
     next: Skal arbeidet behandles, må dere sende en ny søknad.
+  completion:
+    nature: Brevet bekrefter bare det som står her. Den som har gjort arbeidet, har ansvaret for at det er riktig utført. Brevet er ikke en ferdigattest etter plan- og bygningsloven.
+  cover:
+    title: Forsendelse
+    enclosed: "Vedlagt følger: {title}"
+  # The first paragraph of each kind of record that is posted.
+  record:
+    extend: "Vi trenger lengre tid på saken, og regner med å svare innen {day}. Grunnen er:"
+    set_answer_date: Fristen for å svare på mangelbrevet er endret til {day}.
+    time_granted: Dere har bedt om lengre frist. Den nye fristen er {day}.
+    time_refused: "Dere har bedt om lengre frist. Vi kan ikke innvilge det, så fristen står fast. Grunnen er:"
+    waive_items: Dere trenger ikke svare på punktene nedenfor. Eventuelle andre punkter i mangelbrevet gjelder fortsatt.
+    withdraw_letter: Vi trekker mangelbrevet, og behandler saken videre. Dere trenger ikke svare på punktene nedenfor.
+    remind: Fristen for å svare på mangelbrevet gikk ut {day}. Får vi ikke svar innen ti virkedager etter at dette brevet er sendt, kan saken bli avsluttet uten at vi har tatt stilling til den.
+    remind_of_documentation: Arbeidet er meldt ferdig, men vi mangler noe av dokumentasjonen. Fristen er {day}. Ta kontakt hvis dere er usikre på hva som gjenstår.
+    remind_of_duty: Vi minner om plikten nedenfor, som følger av tillatelsen. Fristen er {day}. Send oss en melding når den er oppfylt.
+    warn_of_lapse: Vi har ikke fått melding om at arbeidet er startet. Starter det ikke senest {day}, faller tillatelsen bort. Si fra til oss når det er i gang.
+    lapse: Arbeidet er ikke meldt startet i tide, og tillatelsen gjelder ikke lenger. Skal arbeidet gjøres, må dere søke på nytt.
+    return_documentation: Vi kan ikke godkjenne dokumentasjonen ennå. Rett det som står nedenfor, og send det til oss senest {day}.
+    close: Vi har avsluttet saken.
+    reopen: "Vi har åpnet saken igjen. Grunnen er:"
+    reopen_notice: "Svaret vårt på meldingen gjelder ikke lenger, og vi behandler den på nytt. Vent med arbeidet til dere får nytt svar. Grunnen er:"
+    admit_appeal: Klagen kom etter fristen, men vi behandler den likevel (forvaltningsloven § 31).
+    reject_appeal: "Vi avviser klagen, og vedtaket står ved lag. Dere kan klage skriftlig til oss på avvisningen innen tre uker fra dere mottar dette brevet. Grunnen til avvisningen er:"
+    send_on_appeal: Vi har ikke endret vedtaket, og har sendt klagen til klageinstansen, som avgjør den.
+    overturn_decision: Klagen har ført fram. Vedtaket gjelder ikke lenger, og saken behandles på nytt.
+    uphold_decision: Klageinstansen har avgjort klagen, og vedtaket står ved lag.

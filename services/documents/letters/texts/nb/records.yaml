@@ -24,6 +24,14 @@ record:
     via: Lenke sendt til
     agent: Fullmektig
   title:
+    attach_firm: Et foretak er knyttet til saken
+    message_by_post: Brev til søkeren
+    correct_registration: Registreringen er rettet
+    cancel_registration: Registreringen er annullert
+    remind: Varsel om at saken kan bli avsluttet
+    remind_of_documentation: Påminnelse om dokumentasjon
+    remind_of_duty: Påminnelse om plikt
+    warn_of_lapse: Varsel om at tillatelsen faller bort
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
     supplement: Ettersending
@@ -75,3 +83,6 @@ record:
   registered: Dokumentet gjengir det som er registrert i Entreprenørportalen.
   authority: Mottakeren av lenken har bekreftet å være eier, og at foretaket har fullmakt til å søke i denne saken.
   link_proves: Svaret viser at noen har tilgang til telefonen eller e-postkassen som lenken ble sendt til. Det beviser ikke identitet.
+  registered_by: Registrert av
+  received: Mottatt
+  other_party: En annen part

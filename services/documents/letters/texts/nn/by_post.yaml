@@ -7,9 +7,37 @@ by_post:
     how: Send svaret i posten eller på e-post, og oppgi saksnummeret. Treng de lengre tid, må de seie frå før fristen.
     marked: Sjå side {page} av dokumentet.
   decision:
+    appeal_stands: Klagefristen er den same som for det første brevet om vedtaket.
     appeal_how: Klaga skal vere skriftleg og sendast til oss i posten eller på e-post. Skriv kva vedtak de klagar på, kva de ønskjer endra, og kvifor (forvaltningslova § 32).
   acceptance:
     next: Sei frå til oss kva føretak som gjer arbeidet, om det ikkje alt er gjort.
   closing:
     asked: Vi bad om opplysningar {asked}, med svarfrist {due}, men har ikkje fått svar på alt.
     next: Skal arbeidet behandlast, må de sende ein ny søknad.
+  completion:
+    nature: Brevet stadfestar berre det som står her. Den som har gjort arbeidet, har ansvaret for at det er rett utført. Brevet er ikkje ein ferdigattest etter plan- og bygningslova.
+  cover:
+    title: Sending
+    enclosed: "Vedlagt følgjer: {title}"
+  # The first paragraph of each kind of record that is posted.
+  record:
+    extend: "Vi treng lengre tid på saka, og reknar med å svare innan {day}. Grunnen er:"
+    set_answer_date: Fristen for å svare på mangelbrevet er endra til {day}.
+    time_granted: De har bedt om lengre frist. Den nye fristen er {day}.
+    time_refused: "De har bedt om lengre frist. Vi kan ikkje innvilge det, så fristen står fast. Grunnen er:"
+    waive_items: De treng ikkje svare på punkta nedanfor. Eventuelle andre punkt i mangelbrevet gjeld framleis.
+    withdraw_letter: Vi trekkjer mangelbrevet, og behandlar saka vidare. De treng ikkje svare på punkta nedanfor.
+    remind: Fristen for å svare på mangelbrevet gjekk ut {day}. Får vi ikkje svar innan ti vyrkedagar etter at dette brevet er sendt, kan saka bli avslutta utan at vi har teke stilling til henne.
+    remind_of_documentation: Arbeidet er meldt ferdig, men vi manglar noko av dokumentasjonen. Fristen er {day}. Ta kontakt om de er usikre på kva som står att.
+    remind_of_duty: Vi minner om plikta nedanfor, som følgjer av løyvet. Fristen er {day}. Send oss ei melding når ho er oppfylt.
+    warn_of_lapse: Vi har ikkje fått melding om at arbeidet er starta. Startar det ikkje seinast {day}, fell løyvet bort. Sei frå til oss når det er i gang.
+    lapse: Arbeidet er ikkje meldt starta i tide, og løyvet gjeld ikkje lenger. Skal arbeidet gjerast, må de søkje på nytt.
+    return_documentation: Vi kan ikkje godkjenne dokumentasjonen enno. Rett det som står nedanfor, og send det til oss seinast {day}.
+    close: Vi har avslutta saka.
+    reopen: "Vi har opna saka att. Grunnen er:"
+    reopen_notice: "Svaret vårt på meldinga gjeld ikkje lenger, og vi behandlar henne på nytt. Vent med arbeidet til de får nytt svar. Grunnen er:"
+    admit_appeal: Klaga kom etter fristen, men vi behandlar henne likevel (forvaltningslova § 31).
+    reject_appeal: "Vi avviser klaga, og vedtaket står ved lag. De kan klage skriftleg til oss på avvisinga innan tre veker frå de får dette brevet. Grunnen til avvisinga er:"
+    send_on_appeal: Vi har ikkje endra vedtaket, og har sendt klaga til klageinstansen, som avgjer henne.
+    overturn_decision: Klaga har ført fram. Vedtaket gjeld ikkje lenger, og saka blir behandla på nytt.
+    uphold_decision: Klageinstansen har avgjort klaga, og vedtaket står ved lag.

@@ -24,6 +24,14 @@ record:
     via: Lenkje send til
     agent: Fullmektig
   title:
+    attach_firm: Eit føretak er knytt til saka
+    message_by_post: Brev til søkjaren
+    correct_registration: Registreringa er retta
+    cancel_registration: Registreringa er annullert
+    remind: Varsel om at saka kan bli avslutta
+    remind_of_documentation: Påminning om dokumentasjon
+    remind_of_duty: Påminning om plikt
+    warn_of_lapse: Varsel om at løyvet fell bort
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
     supplement: Ettersending
@@ -75,3 +83,6 @@ record:
   registered: Dokumentet gir att det som er registrert i Entreprenørportalen.
   authority: Mottakaren av lenkja har stadfesta å vere eigar, og at føretaket har fullmakt til å søkje i denne saka.
   link_proves: Svaret viser at nokon har tilgang til telefonen eller e-postkassa som lenkja vart send til. Det beviser ikkje identitet.
+  registered_by: Registrert av
+  received: Motteke
+  other_party: Ein annan part

@@ -1,5 +1,5 @@
 email:
-  subject: Update from the firm in case {number}
+  subject: Update from the applicant in case {number}
   body: |
     Hello,
 

@@ -1,5 +1,5 @@
 email:
-  subject: Nytt fra foretaket i sak {number}
+  subject: Nytt fra søkeren i sak {number}
   body: |
     Hei!
 

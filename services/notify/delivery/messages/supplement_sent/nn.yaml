@@ -1,5 +1,5 @@
 email:
-  subject: Nytt frå føretaket i sak {number}
+  subject: Nytt frå søkjaren i sak {number}
   body: |
     Hei!
 

@@ -1,5 +1,5 @@
 email:
-  subject: "The firm asks for more time in case {number}"
+  subject: "The applicant asks for more time in case {number}"
   body: |
     Hello,
 

@@ -1,5 +1,5 @@
 email:
-  subject: "Foretaket ber om mer tid i sak {number}"
+  subject: "Søkeren ber om mer tid i sak {number}"
   body: |
     Hei!
 

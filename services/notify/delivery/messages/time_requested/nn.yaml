@@ -1,5 +1,5 @@
 email:
-  subject: "Føretaket ber om meir tid i sak {number}"
+  subject: "Søkjaren ber om meir tid i sak {number}"
   body: |
     Hei!
 

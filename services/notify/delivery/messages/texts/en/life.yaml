@@ -1,6 +1,7 @@
 expected:
   interim: "You will have an answer by {day}."
 appeal_late: The appeal was received after the deadline. A manager will decide whether it can still be considered.
+other_party: Another party
 appeal_step:
   admitted: it will be considered even though it was late.
   rejected: "it has been rejected."

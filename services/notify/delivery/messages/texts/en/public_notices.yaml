@@ -13,7 +13,7 @@ public_notice:
       When the water is back, run a cold tap until the water is clear.
   acute_closure:
     title: "The water is shut off: {area}"
-    lead: "We had to shut off the water on {starts}. {expected}"
+    lead: "We shut off the water on {starts}. {expected}"
     advice: |
       Keep the taps closed, and do not use the washing machine or dishwasher while the water is off.
       When the water is back, run a cold tap until the water is clear.

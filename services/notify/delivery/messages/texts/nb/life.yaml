@@ -1,6 +1,7 @@
 expected:
   interim: "Dere får svar senest {day}."
 appeal_late: "Klagen kom etter at klagefristen var ute. En leder avgjør om den likevel blir behandlet."
+other_party: En annen part
 appeal_step:
   admitted: "den blir behandlet selv om den kom for sent."
   rejected: "den er avvist."

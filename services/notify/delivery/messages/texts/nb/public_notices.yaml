@@ -13,7 +13,7 @@ public_notice:
       La en kaldtvannskran renne til vannet er klart når det er tilbake.
   acute_closure:
     title: "Vannet er stengt: {area}"
-    lead: "Vi måtte stenge vannet {starts}. {expected}"
+    lead: "Vi stengte vannet {starts}. {expected}"
     advice: |
       Hold kranene lukket, og la vaskemaskin og oppvaskmaskin stå mens vannet er borte.
       La en kaldtvannskran renne til vannet er klart når det er tilbake.

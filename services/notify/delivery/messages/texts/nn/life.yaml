@@ -1,6 +1,7 @@
 expected:
   interim: "De får svar seinast {day}."
 appeal_late: "Klaga kom etter at klagefristen var ute. Ein leiar avgjer om ho likevel blir handsama."
+other_party: Ein annan part
 appeal_step:
   admitted: "ho blir handsama sjølv om ho kom for seint."
   rejected: "ho er avvist."

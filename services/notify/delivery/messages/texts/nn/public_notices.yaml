@@ -13,7 +13,7 @@ public_notice:
       Lat ein kaldtvasskran renne til vatnet er klårt når det er tilbake.
   acute_closure:
     title: "Vatnet er stengt: {area}"
-    lead: "Vi måtte stengje vatnet {starts}. {expected}"
+    lead: "Vi stengde vatnet {starts}. {expected}"
     advice: |
       Hald kranane lukka, og lat vaskemaskin og oppvaskmaskin stå medan vatnet er borte.
       Lat ein kaldtvasskran renne til vatnet er klårt når det er tilbake.

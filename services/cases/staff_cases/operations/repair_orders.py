@@ -1,59 +1,32 @@
-"""Operations that register an application, and that send an advance notice and a repair order."""
+"""Operations that send an advance notice and a repair order."""
 
 from __future__ import annotations
 
 from datetime import date, timedelta
-from typing import Any
 
 from services.cases.case.locked import LockedCase
-from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.objections import ensure_confirmed
 from services.cases.catalogue.statutory import statutory_types
-from services.cases.contract.errors import ActionNotOpen, InvalidForm
+from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.owners import RepairLetterOrdered
-from services.cases.contract.operations.staff_cases import (
-    IssueRepairOrder,
-    RegisterCase,
-    SendAdvanceNotice,
-)
+from services.cases.contract.operations.staff_cases import IssueRepairOrder, SendAdvanceNotice
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.owners import RepairOrder
-from services.cases.contract.types.parties import ClientView, FirmRef, PersonRef
+from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import appeal_until, local_day
 from services.cases.domain.owner import Owner
-from services.cases.drafts.receiving import receive
-from services.cases.store import case_types, cases, identity, submissions, zones
+from services.cases.staff_cases import registering
+from services.cases.store import cases, identity, zones
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, FieldError, InvalidRequest
-from services.chassis.norway import start_of_day
+from services.chassis.messages import FieldError, InvalidRequest
 
-NO_FIRM = FirmRef(firm_id="", name="Uten foretak", orgnr="")
-"""A firm's name is written to the audit log, which cannot be erased, so a person's is not used."""
 REPAIR_TITLE: Texts = {
     "nb": "Pålegg om utbedring",
     "nn": "Pålegg om utbetring",
     "en": "Repair order",
 }
-MAX_AGE, MAX_AHEAD = timedelta(days=366), timedelta(days=1096)
-
-
-def register_case(request: RegisterCase, work: Work) -> CaseView:
-    """Raises ModuleOff, NoSuchCaseType, InvalidForm, InvalidRequest."""
-    identity.ensure_used(work, "staff_cases")
-    today = local_day(work.now)
-    if not today - MAX_AGE <= request.received_on <= today:
-        raise InvalidRequest(errors=[FieldError(field="received_on", code="received_on_range")])
-    case = _begin(work, request.type, request, request.values)
-    row = case.row
-    row.status, row.channel = "submitted", request.channel
-    row.submitted_at = start_of_day(request.received_on)
-    case.note("register", {})
-    submissions.add(work, row).at = row.submitted_at
-    receive(case, {}, by=Actor.system("cases", row.utility))
-    if row.intake_rules:  # the answers may be incomplete
-        row.intake_rules = row.intake_rules.model_copy(update={"pending_acceptance": None})
-    return case.view()
+MAX_AHEAD = timedelta(days=1096)
 
 
 def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
@@ -65,7 +38,8 @@ def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
         "order_kind": request.kind,
         "description": request.description,
     }
-    case = _begin(work, statutory_types().repair_notice, request, values)
+    person = request.name, request.postal_address
+    case = registering.begin(work, statutory_types().repair_notice, *person, values)
     row = case.row
     row.lifecycle, row.status, row.case_class = "repair", "in_progress", "application"
     row.type_title, row.type_text = REPAIR_TITLE, " ".join(REPAIR_TITLE.values())
@@ -82,7 +56,7 @@ def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
     """Raises CaseNotFound, ActionNotOpen, InvalidRequest."""
     case = LockedCase.load(work, request.case_id)
     row, repair = case.row, case.row.repair
-    if repair is None or row.status == "closed":
+    if repair is None or row.status != "in_progress":
         raise ActionNotOpen(action="issue_repair_order", status=row.status, reason="status")
     _ensure_ahead(work, "repair_by", request.repair_by)
     ensure_confirmed(case, request.confirmed_objections)
@@ -91,29 +65,10 @@ def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
     if row.owner:  # the order has taken any comment into account
         row.owner = row.owner.model_copy(update={"state": "informed"})
     order = request.model_dump(include={"text", "legal_basis", "repair_by"})
-    order["ordered_at"] = work.now
+    order["ordered_at"], row.appeal = work.now, None
+    case.start_appeal_period()
     order["appeal_until"] = appeal_until(work.now, case.type.definition.appeal_weeks or 3)
     return _send_letter(case, "issue_repair_order", repair.model_copy(update=order))
-
-
-def _begin(
-    work: Work, code: str, to: RegisterCase | SendAdvanceNotice, values: dict[str, Any]
-) -> LockedDraft:
-    case_type = case_types.get_newest(work.session, work.actor.utility, code, work.now)
-    client = {"owner_name": to.name, "owner_address": to.postal_address}
-    given = {name: value for name, value in client.items() if name in case_type.fields} | values
-    form = {
-        name: value
-        for name, value in case_type.normalise(given).items()
-        if value is not None and name not in case_type.attachment_fields
-    }
-    place = case_type.fields.get(case_type.property_field)
-    if place and place.required and place.name not in form:
-        raise InvalidForm(errors=[FieldError(field=place.name, code="required")])
-    addressee = ClientView(kind="person", name=to.name, address=to.postal_address)
-    return LockedDraft.begin(
-        work, case_type, NO_FIRM, form=case_type.visible(form), addressee=addressee
-    )
 
 
 def _ensure_ahead(work: Work, field: str, day: date) -> None:
@@ -132,6 +87,6 @@ def _send_letter(case: LockedCase, action: str, repair: RepairOrder) -> CaseView
         zone=case.zone_contact,
         decided_by=PersonRef(person_id=actor.user_id, name=actor.name),
         appeal_weeks=terms.appeal_weeks,
-        appeal_body=terms.appeal_body,
+        appeal_body=case.appeal_body,
     )
     return case.view()

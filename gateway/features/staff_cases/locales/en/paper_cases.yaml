@@ -1,0 +1,99 @@
+from_applicant:
+  title: Register something received
+  lead: What came from {name} outside the portal.
+  reply: Reply to the deficiency letter
+  other_party: Appeal from the owner or another party
+  action:
+    supplement: Supplement
+    request_more_time: Request for more time
+    withdraw: The applicant withdraws the case
+    report_start: Report that the work has started
+    deliver_item: Documentation
+    deliver_completion: Completion report
+    deliver_final_documentation: All documentation is delivered
+    answer_duty: Report of a fulfilled obligation
+    appeal: Appeal from the decision's recipient
+    withdraw_appeal: The appeal is withdrawn
+  not_open: This cannot be registered in the case's present state.
+  received_help: Deadlines count from this day.
+  answered: Which items are answered?
+  answered_help: The other items stay open.
+  no_item: None of the items
+  no_item_yes: Register it as a supplement
+  text: What does the applicant write?
+  reason: The applicant's reason
+  until: Requested deadline
+  until_help: You then grant or refuse it on the case page.
+  started_on: The work started
+  completed_on: The work was completed
+  day_help: Without a date, the day of receipt is used.
+  keep_orders: Keep the orders
+  cancel_orders: Cancel them
+  delivered: What is delivered?
+  appeal_text: What is the appeal about?
+  appeal_help: This text is in the letter to the appeal body.
+  submit: Register
+  registered: Received {day}. Registered by {name}.
+  registered_by: registered by {name}
+  by_other_party: From a party other than the applicant.
+posting:
+  title: Letters to post
+  lead: The portal does not send letters to private persons. Print them, send them, and mark them as sent.
+  state:
+    waiting: Not sent
+    sent: Sent
+    not_needed: Not to be sent
+  waiting:
+    one: One letter has not been sent.
+    other: "{count} letters have not been sent."
+  go: Print and send
+  must_post: The letter must be posted.
+  none: No letters here.
+  choose_all: Select all
+  shown: Showing {shown} of {total}.
+  written: Written {day}
+  print: Print the selected
+  print_help: Print on one side, so that each letter has its own sheets.
+  sent_on: Day sent
+  sent_on_help: Periods for appeals and replies count from this day.
+  mark_sent: Mark as sent
+  undo: Move back to "Not sent"
+  appeal_waits: The appeal period begins when the letter has been sent.
+  no_letterhead: Letters lack the utility's postal address, phone and e-mail. An administrator adds them.
+  timeline:
+    request_information: Deficiency letter written
+    answer_interim: Interim answer written
+    return_documentation: The documentation must be corrected
+    remind: Warning of closing written
+    remind_of_documentation: Reminder written
+    remind_of_duty: Reminder written
+    warn_of_lapse: Warning of lapse written
+unlinked:
+  title: Appeals not linked to their decision
+  lead: These appeals were registered on paper without any change to the case that they concern.
+  about: Concerns {number}. Received {day}.
+  cannot: That case does not exist, or has no earlier decision that can be appealed now. Check the appeal's case number.
+  overturned: The appeal succeeded, but the decision is still in force. When an approver links them, the decision is overturned.
+  link: Link to the decision
+  elsewhere: Settled in another way
+  none: Every appeal is linked to its decision.
+action:
+  cancel_registration: Cancel the registration
+reason:
+  has_firm: The case belongs to a firm.
+timeline:
+  attach_firm: A firm was attached to the case
+  cancel_registration: The registration was cancelled
+  correct_registration: The registration was corrected
+  link_appeal: The appeal was linked to the decision
+  settle_unlinked_appeal: The appeal was settled in another way
+  post_letter: Letter sent
+  unpost_letter: The letter has not been sent after all
+sent_message:
+  case_attached: Attached to a case
+trail:
+  did:
+    registration_corrected: Registration corrected
+    posting_recorded: Periods updated after posting
+    letter_posted: A letter's day of sending changed
+    posting_changed: Changed whether a letter is to be sent

@@ -1,0 +1,1 @@
+"""Operator portal pages for cases whose applicant is a person."""

@@ -1,0 +1,74 @@
+"""Operator portal pages that list, print and mark the letters to post."""
+
+from __future__ import annotations
+
+from typing import Annotated, get_args
+
+from fastapi import Request, Response
+
+from gateway.features.documents.generated_pdf import serve_once
+from gateway.platform.session import Caller, access_to
+from gateway.ui.forms import (
+    on_refusal,
+    read_form,
+    submit,
+    validate,
+)
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.chassis import clock
+from services.chassis.messages import FieldError, InvalidRequest
+from services.documents.contract.operations.posting import (
+    ListLettersToPost,
+    PrintLetters,
+    RecordPosting,
+)
+from services.documents.contract.types import Posting
+
+router = operator_pages()
+
+Poster = Annotated[Caller, access_to(ListLettersToPost)]
+PATH = "/brev-til-post"
+
+
+@router.get(PATH)
+async def show_letters_to_post(
+    request: Request, caller: Poster, vis: Posting = "waiting"
+) -> Response:
+    """List the letters in one state. The query's `velg` ticks those of one case, or `alle`."""
+    found, form = await caller.call(ListLettersToPost(posting=vis)), await read_form(request)
+    wanted = request.query_params.get("velg")
+    preselected = [x.document for x in found.items if wanted in ("alle", x.document.case_id)]
+    return await page(
+        request,
+        caller,
+        "operator/letters_to_post.html",
+        found=found,
+        posting=vis,
+        postings=get_args(Posting),
+        chosen=form.all("document_ids") or [each.document_id for each in preselected],
+        today=clock.today(),
+    )
+
+
+@router.post(PATH)
+@on_refusal(show_letters_to_post)
+async def act_on_letters(request: Request, caller: Poster, vis: Posting = "waiting") -> Response:
+    """Print the ticked letters, or move them to the state that the pressed button names."""
+    form = await read_form(request)
+    chosen = form.all("document_ids")
+    if not chosen:
+        raise InvalidRequest(errors=[FieldError(field="document_ids", code="tick_letters")])
+    if form.text("go") == "print":
+        merged = await caller.call(validate(PrintLetters, {"document_ids": chosen}))
+        return await serve_once(request, merged, f"brev-{clock.today()}.pdf")
+    sent_on = form.text("sent_on") or None
+    await submit(
+        request,
+        caller,
+        RecordPosting,
+        document_ids=chosen,
+        posting=form.text("go"),
+        sent_on=sent_on,
+    )
+    return redirect(f"{PATH}?vis={vis}")

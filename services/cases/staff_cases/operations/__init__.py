@@ -1,0 +1,1 @@
+"""Operations on cases that staff start."""

@@ -1,0 +1,148 @@
+"""Operations that register, correct and cancel an application that came outside the portal."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from services.cases.case import records
+from services.cases.case.locked import LockedCase
+from services.cases.catalogue.receipt import format_answer
+from services.cases.contract.errors import ActionNotOpen, InvalidForm
+from services.cases.contract.events.life import RegistrationCorrected
+from services.cases.contract.operations.staff_cases import (
+    CancelRegistration,
+    CorrectRegistration,
+    RegisterCase,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.parties import ClientView
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.drafts.receiving import lock_followed_case, receive, refer
+from services.cases.drafts.withdrawal import withdraw
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.staff_cases import registering
+from services.cases.store import identity, submissions, zones
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.norway import start_of_day
+
+MAX_AGE = timedelta(days=366)
+PERSON: dict[str, Texts] = {
+    "name": {"nb": "Navn", "nn": "Namn", "en": "Name"},
+    "address": {"nb": "Postadresse", "nn": "Postadresse", "en": "Postal address"},
+}
+
+
+def register_case(request: RegisterCase, work: Work) -> CaseView:
+    """Raises ModuleOff, NoSuchCaseType, InvalidForm, InvalidRequest."""
+    identity.ensure_used(work, "staff_cases")
+    today = local_day(work.now)
+    if not today - MAX_AGE <= request.received_on <= today:
+        raise InvalidRequest(errors=[FieldError(field="received_on", code="received_on_range")])
+    person = request.name, request.postal_address
+    case = registering.begin(work, request.type, *person, request.values)
+    row = case.row
+    row.status, row.channel = "submitted", request.channel
+    row.submitted_at = start_of_day(request.received_on)
+    case.note("register", {"received_on": request.received_on.isoformat()})
+    if request.within_area:
+        registering.ensure_within_area(case)
+    _ensure_reference_holds(case)
+    submissions.add(work, row).at = row.submitted_at
+    receive(case, {}, by=Actor.system("cases", row.utility))
+    if row.intake_rules:  # the answers may be incomplete
+        row.intake_rules = row.intake_rules.model_copy(update={"pending_acceptance": None})
+    return case.view()
+
+
+def _ensure_reference_holds(case: LockedCase) -> None:
+    """Raise InvalidForm unless the case that the form names, if any, can be referred to."""
+    row, name = case.row, case.type.case_field
+    code = next((x.code for x in case.find_reference_problems(row.form)), "")
+    if row.lifecycle == "appeal" and (decided := lock_followed_case(case)):
+        decided_at = decided.row.decided_at
+        if not decided.can_be_appealed:
+            code = "already_appealed" if decided.row.status == "appealed" else "case_not_decided"
+        elif decided_at and local_day(row.begun_at) < local_day(decided_at):
+            code = "decided_after_appeal"
+    if code:
+        raise InvalidForm(errors=[FieldError(field=name, code=code)])
+
+
+def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
+    """Correct the person's details and answers; the journal gets the old and the new values.
+
+    Raises CaseNotFound, Overtaken, ActionNotOpen, InvalidForm, InvalidRequest.
+    """
+    case = LockedCase.load(work, request.case_id)
+    row, before, person = case.row, case.row.form, case.row.addressee
+    request.ensure_newest(str(row.version))
+    if person is None:
+        raise ActionNotOpen(action="correct_registration", status=row.status, reason="has_firm")
+    details = {"name": request.name, "address": request.postal_address}
+    row.addressee = person.model_copy(update={k: v for k, v in details.items() if v})
+    renamed = registering.as_client(case.type, row.addressee) if row.addressee != person else {}
+    form = registering.with_answers(case.type, before, renamed | request.values)
+    changed = [name for name in case.type.fields if form.get(name) != before.get(name)]
+    rows = _changes(case, person, form, [name for name in changed if name not in renamed])
+    if not rows:
+        raise InvalidRequest(errors=[FieldError(field="name", code="nothing_corrected")])
+    if row.status not in BEING_HANDLED and (fixed := [x for x in changed if x not in renamed]):
+        raise InvalidForm(errors=[FieldError(field=x, code="answer_decided") for x in fixed])
+    if case.type.case_field in changed and case.find_followed_case():
+        raise InvalidForm(errors=[FieldError(field=case.type.case_field, code="reference_fixed")])
+    zone, owner = _zone_of_property(case), row.owner
+    case.set_form(form)
+    row.owner = owner  # the person is the same, so their link and any objection remain
+    step = case.note("correct_registration", {"reason": request.reason})
+    record = records.of_step(step, rows=rows)
+    submissions.add(work, row, text=request.reason, corrects=True)
+    if row.withheld and row.withheld.answers:
+        row.withheld = row.withheld.with_answers({x: form[x] for x in changed if x in form})
+    case.emit(RegistrationCorrected, record=record)
+    if case.type.property_field in changed:
+        _follow_property(case, zone, within_area=request.within_area)
+    if case.type.case_field in changed:
+        _ensure_reference_holds(case)
+        if followed := lock_followed_case(case):
+            refer(followed, case)
+    return case.view()
+
+
+def _changes(
+    case: LockedCase, person: ClientView, form: dict[str, Any], changed: list[str]
+) -> list[records.Row]:
+    """Return a row with the old and the new value of each corrected detail and answer."""
+
+    def shown(name: str, answers: dict[str, Any]) -> str:
+        field = case.type.fields[name]
+        return format_answer(field, answers[name], {}, "nb") if name in answers else "–"
+
+    pairs = [
+        *((PERSON[x], getattr(person, x), getattr(case.row.addressee, x)) for x in PERSON),
+        *((case.type.fields[x].label, shown(x, case.row.form), shown(x, form)) for x in changed),
+    ]
+    return [records.row(label, f"{old} → {new}") for label, old, new in pairs if old != new]
+
+
+def _zone_of_property(case: LockedCase) -> str:
+    return zones.route(case.work.session, case.row.utility, case.type.properties(case.row.form))
+
+
+def _follow_property(case: LockedCase, zone_before: str, *, within_area: bool) -> None:
+    """Move the case to the corrected property's zone, unless a person or a rule chose its own."""
+    if within_area:
+        registering.ensure_within_area(case)
+    if case.row.zone == zone_before != (zone := _zone_of_property(case)):
+        case.route(zone)
+        LockedOrder.route_all(case)
+
+
+def cancel_registration(request: CancelRegistration, work: Work) -> CaseView:
+    """Raises CaseNotFound, RoleMissing, ActionNotOpen."""
+    case = LockedCase.load(work, request.case_id)
+    withdraw(case, "cancel_registration", request.reason)
+    return case.view()

@@ -1,0 +1,50 @@
+"""The form of a case whose applicant is a person, as staff type it in."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.catalogue.case_type import CaseType
+from services.cases.contract.errors import InvalidForm
+from services.cases.contract.types.parties import NO_FIRM, ClientView
+from services.cases.drafts.service_area import find_outside
+from services.cases.store import case_types
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError
+
+
+def begin(work: Work, code: str, name: str, address: str, values: dict[str, Any]) -> LockedDraft:
+    """Create a person's case. Raises NoSuchCaseType, InvalidForm."""
+    case_type = case_types.get_newest(work.session, work.actor.utility, code, work.now)
+    person = ClientView(kind="person", name=name, address=address)
+    form = with_answers(case_type, {}, as_client(case_type, person) | values)
+    return LockedDraft.begin(work, case_type, NO_FIRM, form=form, addressee=person)
+
+
+def as_client(case_type: CaseType, person: ClientView) -> dict[str, Any]:
+    """Return the answers that name the person as the client of the work."""
+    address = ", ".join(person.address.splitlines())[:200]
+    answers = {"owner_name": person.name, "owner_address": address}
+    return {name: value for name, value in answers.items() if name in case_type.fields}
+
+
+def with_answers(
+    case_type: CaseType, form: dict[str, Any], typed: dict[str, Any]
+) -> dict[str, Any]:
+    """Return the form with the typed answers. Only the property is required. Raises InvalidForm."""
+    answers = case_type.normalise(typed)
+    given = {name: answers[name] for name in answers if name not in case_type.attachment_fields}
+    form = {name: value for name, value in (form | given).items() if value is not None}
+    place = case_type.fields.get(case_type.property_field)
+    if place and place.required and place.name not in form:
+        raise InvalidForm(errors=[FieldError(field=place.name, code="required")])
+    return case_type.visible(form)
+
+
+def ensure_within_area(case: LockedCase) -> None:
+    """Raise InvalidForm for each property that the utility does not serve."""
+    if outside := find_outside(case):
+        errors = [FieldError(field=x.field, code=x.code, facts=x.facts) for x in outside]
+        raise InvalidForm(errors=errors)

@@ -1,0 +1,1 @@
+"""Letters to persons, which staff print and post."""

@@ -1,0 +1,50 @@
+"""Queries for the letters that staff post."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from sqlalchemy import Row, func, select, update
+from sqlalchemy.orm import Session
+
+from services.documents.contract.errors import DocumentNotFound
+from services.documents.contract.types import Posting
+from services.documents.model import CaseAccess, Document
+
+_WITH_CASE = select(Document, CaseAccess).join(CaseAccess, CaseAccess.case_id == Document.case_id)
+
+
+def list_letters(
+    session: Session, utility: str, posting: Posting, limit: int
+) -> Sequence[Row[Document, CaseAccess, int]]:
+    """List letters with their cases and their total. A replaced letter no longer waits."""
+    found = _WITH_CASE.add_columns(func.count().over()).where(
+        Document.utility == utility, Document.posting == posting, Document.state != "rejected"
+    )
+    if posting == "waiting":
+        found = found.where(Document.replaced_by.is_(None)).order_by(Document.created_at)
+    else:
+        found = found.order_by(Document.created_at.desc())
+    return session.execute(found.limit(limit)).all()
+
+
+def lock_letters(
+    session: Session, utility: str, ids: Collection[str]
+) -> Sequence[Row[Document, CaseAccess]]:
+    """Lock letters, in the order of their cases and journals. Raises DocumentNotFound."""
+    found = session.execute(
+        _WITH_CASE.where(
+            Document.id.in_(ids), Document.utility == utility, Document.posting.is_not(None)
+        )
+        .order_by(CaseAccess.number, Document.journal_number)
+        .with_for_update(of=Document)
+    ).all()
+    if len(found) != len(set(ids)):
+        raise DocumentNotFound
+    return found
+
+
+def drop_waiting(session: Session, case_id: str) -> None:
+    """Mark the case's waiting letters as not needed."""
+    waiting = update(Document).filter_by(case_id=case_id, posting="waiting")
+    session.execute(waiting.values(posting="not_needed"))

@@ -18,6 +18,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "cases.none.": "ends with the view of the firm's overview",
         "cases.view.": "ends with the view of the firm's overview",
         "escalation.calls.": "ends with whether a phone is called or only texted",
+        "posting.timeline.": "ends with an action whose letter staff have yet to post",
         "roster.every.": "ends with how many days a turn lasts",
         "dialogue.none.": "ends with the portal",
         "dialogue.write.": "ends with the portal",

@@ -55,6 +55,7 @@ EXEMPT = {
     "PrintedChapter.title": "stored text",
     "PrintedChapter.text": "stored text",
     "ImportMeters.rows": "cells, which `read_meter` normalises or reports as written",
+    "CorrectRegistration.values": "field names; the case type normalises the answers",
     "RegisterCase.values": "field names; the case type normalises the answers",
     "SaveForm.values": "field names; the case type normalises the answers",
     "CompareDraft.values": "field names; the case type normalises the answers",

@@ -17,6 +17,7 @@ from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.features.properties.timeline import PropertyEventKind
 from gateway.features.reports import sections, tables
+from gateway.features.staff_cases.operator.from_applicant import REQUESTS
 from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
 from gateway.platform.session.access import Audience
@@ -88,6 +89,7 @@ from services.documents.contract.types import (
     Direction,
     JournalType,
     LetterKind,
+    Posting,
     RecordKind,
     RejectionReason,
 )
@@ -143,22 +145,28 @@ NOTED = frozenset(
         ),
         "accept_invitation",
         "ask_for_new_application",
+        "attach_firm",
         "decline_invitation",
         "bring_over",
         "correct_party",
+        "correct_registration",
         "end_party",
         "invite_party",
+        "link_appeal",
         "order_route",
+        "post_letter",
         "publish_document",
         "remind_before_freeze",
         "rename_caseworker",
         "rename_contact",
         "route",
         "settle_question",
+        "settle_unlinked_appeal",
         "take_back_file",
         "take_contact",
         "transfer",
         "unassign",
+        "unpost_letter",
     }
 )
 """Timeline actions that do not change the status. `rename_*` occur only in older data."""
@@ -192,6 +200,8 @@ CLOSED: dict[str, frozenset[str]] = {
     "meters.outcome.": frozenset(get_args(MeterOutcome)),
     "owner.state.": frozenset(get_args(OwnerState)),
     "register_case.channels.": frozenset(get_args(StaffChannel)),
+    "from_applicant.action.": frozenset(REQUESTS),
+    "posting.state.": frozenset(get_args(Posting)),
     "repair.kinds.": frozenset(get_args(RepairKind)),
     "rows.of.": frozenset(
         f"{x}.{y}" for x in ("pipes", "manholes", "firms") for y in ("row", "add")

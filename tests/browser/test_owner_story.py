@@ -72,7 +72,7 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
     approver.press("Skriv pålegget")
     approver.page.get_by_label("saken kan ikke vente").check()
     look(approver.page, "owner-order")
-    with sms_to_owner("Du kan klage til og med"):
+    with sms_to_owner("Du kan klage innen 3 uker"):
         send(
             approver,
             "Gi pålegg",
@@ -99,28 +99,6 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
         caseworker.page.click("[data-main-action]")
     owner.goto(order_link)
     expect(owner.locator("main .tag")).to_have_text("Avsluttet")
-
-
-def test_a_paper_application_keeps_its_answers_after_a_refusal(new_client):
-    window = staff_window(new_client, "caseworker", "/ny-sak/VMAL")
-    window.press("Svar fra søknaden")
-    window.page.select_option("[name=meter_work]", "replace")
-    send(
-        window,
-        "Registrer saken",
-        name="Pia Eier",
-        postal_address="Postboks 7",
-        place="Finnesikke 9",
-        old_meter_number="4711",
-    )
-    expect(window.page.locator(".summary")).to_contain_text("Vi fant ikke én bestemt eiendom")
-    send(window, "Registrer saken", cadastral="4601-164/987")
-
-    window.open(urlsplit(window.page.url).path.removesuffix("/dokumenter/nytt"))
-    for text in ("4711", "gnr. 164 bnr. 987", "Pia Eier, Postboks 7"):
-        expect(window.page.locator("main")).to_contain_text(text)
-    window.page.set_viewport_size({"width": 1280, "height": 900})
-    look(window.page, "paper")
 
 
 def test_an_imported_meter_is_filled_in_and_another_size_is_explained_at_once(new_client):

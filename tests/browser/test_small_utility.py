@@ -20,6 +20,7 @@ from tests.journeys.test_from_nothing import set_up
 from tests.journeys.test_main_job_api import approve
 from tests.journeys.visitor import Visitor
 from tests.journeys.without_sms import enrol_app, register_firm
+from tests.proofs.upgrade_data import letter, words_of
 
 KARI, MAHTTE = "kari@vadso.example", "mahtte@vadso.example"
 PROPERTY = {"kommunenr": "5607", "gnr": 8, "bnr": 12, "address": "Havnegata 1"}
@@ -60,7 +61,13 @@ def work_through_checklist(kari: Window) -> None:
     fill_step(kari, "Soner", municipalities="5607", position="70.074, 29.749")
     page.select_option("[name=coordinate_system]", "25835")
     kari.press("Lagre og gå videre")
-    fill_step(kari, "Kontaktpunkter", phone="55 50 00 97", email="va@vadso.example")
+    fill_step(
+        kari,
+        "Kontaktpunkter",
+        postal_address="Postboks 1\n9811 Vadsø",
+        phone="55 50 00 97",
+        email="va@vadso.example",
+    )
     kari.press("Lagre og gå videre")
     kari.press("Ordne det")
     page.fill("[name=accessibility_url]", "https://uustatus.example/nb/erklaringer/1")
@@ -120,6 +127,8 @@ def test_two_people_open_the_portal_and_one_decides_alone(
         proposal.get_by_role("button", name="Foreslå vedtak").click()
         kari.finish("Fatt vedtak")
         assert applicant.get(f"/cases/{case_id}")["status"] == "approved"
+        decision = words_of(letter(applicant, case_id, "decision"))
+        assert all(x in decision for x in ("9811 Vadsø", "55 50 00 97", "va@vadso.example"))
         [entry] = staff.get("/operator/audit", params={"tag": "decided_alone"})["items"]
         assert entry["actor_name"] == "Kari Nordvik"
 

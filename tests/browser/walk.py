@@ -190,6 +190,9 @@ CASEWORKER = (
     "/ubesvarte",
     "/ny-sak",
     "/ny-sak/VMAL",
+    "/saker/{case}/fra-sokeren/supplement",
+    "/brev-til-post",
+    "/klager-uten-vedtak",
     "/nytt-palegg",
 )
 ZONE = (

@@ -187,6 +187,10 @@ def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
                 found[f"{role} {name}{part}"] = client.get(f"/cases/{case_id}{part}")
             if listed := found.get(f"{role} {name}/documents"):  # the upgrade adds entries
                 listed["items"] = {each["document_id"]: each for each in listed["items"]}
+    for name in stored.staff_cases:  # the upgrade corrects a paper application's journal date
+        for each in found[f"caseworker {name}/documents"]["items"].values():
+            if each["record"] == "application":
+                del each["sent_at"]
     return found
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import csv
 import re
 from datetime import timedelta
 from functools import partial
@@ -53,6 +54,8 @@ def _objection(clients: data.Users, stored: data.Stored) -> None:
 
 def _staff_cases(clients: data.Users, stored: data.Stored) -> None:
     caseworker, today = clients["caseworker"], clock.today()
+    first_day = {"since": str(today)}
+    clients["administrator"].request_json("PUT", "/operator/archive/settings", json=first_day)
     paper = {"type": "SAN", "channel": "paper", "received_on": str(today - timedelta(days=3))}
     paper |= {**OWNER, "values": {"properties": [PLACE]}}
     stored.staff_cases["paper"] = caseworker.post("/operator/registered-cases", paper)["case_id"]
@@ -66,6 +69,29 @@ def _staff_cases(clients: data.Users, stored: data.Stored) -> None:
     clients["approver"].post(f"/operator/repair-orders/{case_id}/order", order)
     data.letter(caseworker, case_id, "repair_order")
     stored.staff_cases["repair"] = case_id
+
+    contested = {"followed_case": caseworker.get(f"/cases/{case_id}")["number"]}
+    appeal = paper | {"type": "KLAGE", "received_on": str(today), "values": contested}
+    stored.staff_cases["appeal"] = caseworker.post("/operator/registered-cases", appeal)["case_id"]
+    data.letter(caseworker, stored.staff_cases["appeal"], "receipt")
+
+
+def assert_paper_cases_are_repaired(clients: data.Users, stored: data.Stored) -> None:
+    """Assert the changelog's upgrade steps for what release 0.4 registered on paper."""
+    caseworker, ids = clients["caseworker"], stored.staff_cases
+    application = caseworker.get(f"/cases/{ids['paper']}/documents")["items"][0]
+    assert application["dated_on"] < application["sent_at"][:10]
+    handed_over = clients["administrator"].get(f"/operator/cases/{ids['paper']}/archive")["items"]
+    assert application["document_id"] in [each["document_id"] for each in handed_over]
+
+    waiting = caseworker.get("/operator/letters-to-post")["items"]
+    assert [(x["document"]["letter"], x["postal_address"]) for x in waiting] == [
+        (kind, OWNER["postal_address"])
+        for kind in ("receipt", "advance_notice", "repair_order", "receipt")
+    ]
+    [unlinked] = caseworker.get("/operator/unlinked-appeals")["items"]
+    caseworker.post(f"/operator/unlinked-appeals/{unlinked['appeal']['case_id']}/link", {})
+    assert caseworker.get(f"/cases/{ids['repair']}")["status"] == "appealed"
 
 
 def _meter_swap(clients: data.Users, stored: data.Stored) -> None:
@@ -95,4 +121,5 @@ def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:
     assert firm.post("/meter-lookups", {"property": PLACE})["number"] == "B1"
     billing = clients["administrator"].request("GET", "/operator/meter-exports/1.csv").text
     assert ";A1;" in billing
-    return {"billing file": billing, "modules": firm.get("/utilities")}
+    lines = list(csv.DictReader(billing.splitlines(), delimiter=";"))
+    return {"billing file": lines, "modules": firm.get("/utilities")}

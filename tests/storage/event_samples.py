@@ -29,6 +29,7 @@ SAID: dict[str, Any] = {
     "contact": "kontakt@muffe.example",
     "language": "nn",
     "duty_phone": "+4712345678",
+    "phone": "+4755500000",
     "lat": 60.39,
     "lon": 5.32,
 }

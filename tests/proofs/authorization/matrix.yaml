@@ -364,9 +364,6 @@
     POST /api/v1/cases/{case_id}/form/renew: {with: {case_id: draft}}
     DELETE /api/v1/cases/{case_id}/form: {last: true, with: {case_id: draft}}
     POST /api/v1/cases/{case_id}/actions/submit: {with: {case_id: draft}}
-    POST /api/v1/cases/{case_id}/actions/supplement:
-      body: {answers: [{item_id: none, text: Svar, document_ids: []}]}
-    POST /api/v1/cases/{case_id}/actions/withdraw: {last: true}
 
 - rule: A firm's writers edit its draft on pages
   of: contractor
@@ -394,7 +391,6 @@
     POST /api/v1/cases/{case_id}/contact:
     PUT /api/v1/cases/{case_id}/own-reference: {body: {own_reference: P-1}}
     POST /api/v1/cases/{case_id}/owner-signature: {body: {document_id: none}}
-    POST /api/v1/cases/{case_id}/time-requests: {body: {until: "2020-01-15", reason: Ferie}}
 
 - rule: API keys cannot use the pages for parties
   of: contractor
@@ -428,14 +424,31 @@
     POST /saker/invitasjoner/{party_id}: {form: {answer: accept}}
     POST /saker/{case_id}/foretak/{party_id}/avslutt: {form: {}}
 
-- rule: An unavailable action is refused for the firm, and not found for other firms
-  of: contractor
+- rule: A firm's writers act on its case, and caseworkers and approvers register what it sends
+  of: both
+  in: [firm_admin, applicant, key, caseworker, approver]
+  404: [foreign, neighbour]
+  else: 403
+  routes:
+    POST /api/v1/cases/{case_id}/actions/supplement:
+      body: {answers: [{item_id: none, text: Svar, document_ids: []}]}
+    POST /api/v1/cases/{case_id}/actions/withdraw: {last: true}
+    POST /api/v1/cases/{case_id}/time-requests: {body: {until: "2020-01-15", reason: Ferie}}
+
+- rule: An unavailable action is refused for the firm, and staff must give the day of receipt
+  of: both
+  in: [caseworker, approver]
   409: [firm, key]
-  404: [foreign]
+  404: [foreign, neighbour]
+  else: 403
   routes:
     POST /api/v1/cases/{case_id}/actions/appeal: {body: {text: Vi er ikke enige i dette.}}
     POST /api/v1/cases/{case_id}/actions/withdraw_appeal:
     POST /api/v1/cases/{case_id}/actions/report_start:
+    POST /api/v1/cases/{case_id}/actions/answer_duty: {body: {duty_id: none, text: Gjort}}
+    POST /api/v1/cases/{case_id}/actions/deliver_completion:
+    POST /api/v1/cases/{case_id}/actions/deliver_final_documentation:
+    POST /api/v1/cases/{case_id}/checklist/{item}: {body: {text: Se bildene}}
 
 - rule: An unavailable action is also refused on pages
   of: contractor
@@ -1216,6 +1229,7 @@
     GET /oppsett/vannverket:
     POST /oppsett/vannverket: {form: {theme: none}}
     PUT /api/v1/operator/utility/logo: {body: {picture: ""}}
+    POST /oppsett/brevhode: {form: {}}
     POST /oppsett/logo: {form: {}}
     POST /oppsett/fagomrader: {form: {}}
     GET /oppsett/to-trinn:
@@ -1796,10 +1810,6 @@
   routes:
     POST /api/v1/cases/{case_id}/orders: {body: {kind: shut_off}}
     POST /api/v1/cases/{case_id}/actions/order_work: {body: {kind: shut_off}}
-    POST /api/v1/cases/{case_id}/actions/answer_duty: {body: {duty_id: none, text: Gjort}}
-    POST /api/v1/cases/{case_id}/actions/deliver_completion:
-    POST /api/v1/cases/{case_id}/actions/deliver_final_documentation:
-    POST /api/v1/cases/{case_id}/checklist/{item}: {body: {text: Se bildene}}
     POST /api/v1/cases/{case_id}/checklist/{item}/take-back: {body: {document_id: fil}}
 
 - rule: Only its firm opens a case's pages for orders and documentation
@@ -2010,6 +2020,44 @@
     GET /ny-sak/{code}: {with: {code: paper_type}}
     POST /ny-sak/{code}: {with: {code: paper_type}, form: {}}
     POST /api/v1/operator/registered-cases:
+
+- rule: Caseworkers and approvers continue a paper case
+  of: operator
+  in: [caseworker, approver]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}}
+    POST /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}, form: {text: Uenig, received_on: "2020-01-15"}}
+    POST /api/v1/operator/registered-cases/{case_id}/corrections: {body: {name: Pia Eier, reason: Feil navn}}
+    POST /api/v1/operator/unlinked-appeals/{case_id}/link: {body: {}}
+
+- rule: Neither a firm's case nor an unknown appeal has a registration to change
+  of: operator
+  404: [caseworker, approver, neighbour]
+  else: 403
+  routes:
+    GET /saker/{case_id}/rett-opplysninger:
+    POST /saker/{case_id}/rett-opplysninger: {form: {}}
+    POST /klager-uten-vedtak: {form: {case_id: none}}
+
+- rule: Staff who read cases see the appeals that are not linked
+  of: operator
+  in: [readers, neighbour]
+  else: 403
+  routes:
+    GET /klager-uten-vedtak:
+    GET /api/v1/operator/unlinked-appeals:
+
+- rule: Caseworkers, approvers and archivists post letters
+  of: operator
+  in: [caseworker, approver, archivist, neighbour]
+  else: 403
+  routes:
+    GET /brev-til-post:
+    POST /brev-til-post: {form: {}}
+    GET /api/v1/operator/letters-to-post:
+    POST /api/v1/operator/letters-to-post/posting: {body: {document_ids: []}}
 
 - rule: Those who handle cases or incidents send an advance notice
   of: operator

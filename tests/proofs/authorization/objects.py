@@ -79,6 +79,7 @@ def objects_of(town: Town) -> Objects:
         "own_part": "cases",
         "code": "grense",
         "paper_type": "VMAL",
+        "applicants_action": "appeal",
         "missing_export": "999",
         "ta": "ta",
         "kvitter": "kvitter",

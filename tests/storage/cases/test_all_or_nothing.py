@@ -57,6 +57,7 @@ from services.cases.contract.operations.sent_letters import (
     WaiveItems,
     WithdrawLetter,
 )
+from services.cases.contract.operations.staff_cases import CancelRegistration, RegisterCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.orders import OrderDetails
@@ -74,6 +75,7 @@ from tests.storage.cases.fault_injecting_driver import (
 )
 from tests.storage.cases.journal.test_records import steps_without_record
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
+from tests.storage.lives.other_cases import PLACE, TO
 
 
 @pytest.fixture
@@ -276,6 +278,20 @@ def test_draft_expiry_and_file_rejection_are_atomic(
     case = driver.assigned()
     careful.break_at_each(lambda: driver.rejected(case, case.values["pipe_map"][0]))
     assert driver.look(case).status == "information_requested"
+
+
+@breaks("cancel_registration")
+def test_cancelling_a_registration_is_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
+    on_paper = RegisterCase(
+        type="RORM",
+        channel="paper",
+        received_on=clock.today(),
+        values={"properties": [PLACE]},
+        **TO,
+    )
+    case = driver.request(on_paper, CASEWORKER)
+    cancelled = careful.request(CancelRegistration(case_id=case.case_id, reason=REASON), CASEWORKER)
+    assert cancelled.status == "withdrawn"
 
 
 def test_check_detects_an_action_that_publishes_no_event(

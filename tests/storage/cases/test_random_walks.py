@@ -239,7 +239,8 @@ def _anything(driver: Driver, case: CaseView, dice: Random) -> None:
         assert driver.look(case, actor).version > seen.version
     else:
         refusal = driver.refused(requests[action], actor)
-        assert refusal.kind in {"conflict", "forbidden"} or action == "submit", refusal.code
+        lacks_day = [x.field for x in refusal.errors] == ["registered.received_on"]
+        assert refusal.kind in {"conflict", "forbidden"} or action == "submit" or lacks_day
         assert driver.look(case, actor).version == seen.version
 
 

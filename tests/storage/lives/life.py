@@ -47,7 +47,7 @@ DAYS = (date(2027, 1, 19), date(2027, 1, 21), date(2027, 1, 26))
 
 class Life:
     def __init__(self, town):
-        town.portal.restore()
+        town.restore()
         self.town, self.call, self.model = town, town.call, deepcopy(town.model)
         self.on = {"case_id": town.case_id}
         self.case, self.entries = self.call("staff", GetCase(**self.on)), town.entries()

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.meters import (
     ExportMeterSwaps,
     GetMeterExport,
@@ -18,6 +20,8 @@ from services.cases.contract.operations.staff_cases import (
     SendAdvanceNotice,
 )
 from services.chassis import clock
+from services.documents.contract.operations import ListDocuments
+from services.documents.contract.operations.posting import ListLettersToPost, RecordPosting
 from tests.storage.lives.model import PRIVATE
 
 PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Storgata 1"}
@@ -38,11 +42,46 @@ class OtherCases:
         self.town.settle()
         return reply
 
-    def register(self, code="RORM", ago=3, **values):
-        values = {"properties": [PLACE], **values}
+    def register(self, code="RORM", ago=3, to=TO, **values):
+        values = values if code == "KLAGE" else {"properties": [PLACE], **values}
         return self.call(
-            RegisterCase(type=code, channel="paper", received_on=days(-ago), values=values, **TO)
+            RegisterCase(type=code, channel="paper", received_on=days(-ago), values=values, **to)
         )
+
+    def receive(self, command, case, ago=0, **given):
+        """Register what the applicant sent `ago` days ago."""
+        registered = {"received_on": days(-ago)}
+        return self.call(command(case_id=case.case_id, registered=registered, **given))
+
+    def decide(self, case, outcome="approved"):
+        on = {"case_id": case.case_id}
+        if case.status == "received":
+            self.call(AssignCase(**on))
+        terms = {"text": "Vurdert", "legal_basis": "Vilkårene", "sure": True}
+        self.call(ProposeDecision(**on, outcome=outcome, **terms))
+        return self.call(DecideCase(**on), "approver")
+
+    def unposted(self):
+        return [x.document for x in self.town.call("staff", ListLettersToPost()).items]
+
+    def post(self, ago=0):
+        """Mark all waiting letters as sent."""
+        if ids := [x.document_id for x in self.unposted()]:
+            self.call(RecordPosting(document_ids=ids, sent_on=days(-ago)))
+
+    def wait(self, count, *sweeps):
+        self.town.portal.set_clock(clock.now() + timedelta(days=count))
+        self.town.secrets.pop("staff", None)
+        for sweep in sweeps:
+            self.town.portal.sweep(sweep)
+            self.town.settle()
+
+    def reload(self, case):
+        return self.town.call("staff", GetCase(case_id=case.case_id))
+
+    def entries(self, case, who="staff"):
+        found = self.town.call(who, ListDocuments(case_id=case.case_id)).items
+        return sorted(found, key=lambda each: each.journal_number)
 
     def give_notice(self, **more):
         given = {"property": PLACE, "kind": "leak", "description": "Lekker", "respond_by": days(21)}

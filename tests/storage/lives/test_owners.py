@@ -32,7 +32,7 @@ def test_a_confirmation_is_journalled_as_authority_and_the_owner_gets_the_decisi
     life.approve()
     page = owner_page(life, life.links()[1]).text
     assert {x.kind for x in life.model.found_in(page)} == {"decision", "condition"}
-    assert "Du kan klage til og med" in page
+    assert "Du kan klage innen 3 uker" in page
     sent = "SELECT message FROM delivery WHERE recipient = 'eier@liv.example' ORDER BY id"
     assert [x for (x,) in life.town.portal.sql("notify", sent)] == ["owner_asked", "owner_informed"]
     with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
@@ -100,7 +100,7 @@ def test_a_forwarded_link_shows_nothing_shielded(life, scope):
     page = owner_page(life).text
     assert not life.model.found_in(page)
     assert life.case.place not in page
-    assert "Du kan klage til og med" in page
+    assert "Du kan klage innen 3 uker" in page
 
 
 def test_a_firm_sends_at_most_five_links_and_only_on_its_own_case(life):

@@ -2,7 +2,14 @@
 
 from __future__ import annotations
 
+import re
+from html import unescape
+from uuid import uuid4
+
+import httpx
+
 from deploy.local.demo.world import read_world, system_steps
+from gateway.platform.session.csrf import csrf_token
 from gateway.settings import gateway_settings
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
 from services.cases.contract.operations.fees import AddPrice
@@ -46,6 +53,10 @@ ROLES = {
 PRICED = ("case:SAN", "order:shut_off", "order:turn_on", "order:tapping")
 
 
+def _login(who):
+    return {"utility": UTILITY, "email": f"{who}@liv.example", "password": PASSWORD}
+
+
 class Town:
     def __init__(self, portal):
         self.portal, self.model = portal, Model()
@@ -56,6 +67,17 @@ class Town:
         self._set_up_office()
         self._submit()
         portal.save()
+        self._first_secrets = dict(self.secrets)
+
+    def restore(self):
+        self.portal.restore()
+        self.secrets = dict(self._first_secrets)
+
+    def _secret(self, who):
+        """Return the caller's secret. One of the staff logs in again after `OtherCases.wait`."""
+        if who == "staff" and who not in self.secrets:
+            self._log_in(who)
+        return self.secrets.get(who)
 
     def call(self, who, request):
         actor = (
@@ -64,7 +86,7 @@ class Town:
         return self.portal.call(request, signer().sign(actor))
 
     def get(self, who, path):
-        config, secret = gateway_settings(), self.secrets.get(who)
+        config, secret = gateway_settings(), self._secret(who)
         headers = {"Cookie": f"__Host-session={secret}"} if secret else {}
         if who.endswith("key"):
             headers = {"Authorization": f"Bearer {secret}"}
@@ -72,6 +94,31 @@ class Town:
         return self.portal.get(
             (config.operator_url if is_staff else config.public_url) + path, headers
         )
+
+    def post(self, path, fields, files=None):
+        """Send a form as staff, with the background work after each call that it makes."""
+        origin, secret = gateway_settings().operator_url, self._secret("staff")
+        headers = {"Cookie": f"__Host-session={secret}", "Origin": origin}
+        data = {"csrf": csrf_token(secret), "key": uuid4().hex, **fields}
+
+        def after_call(service):
+            self.portal.deliver(service)
+            self.portal.work(inspect_next_file)
+
+        self.portal.after_call = after_call
+        try:
+            return self.portal.send(
+                httpx.Request("POST", origin + path, headers=headers, data=data, files=files)
+            )
+        finally:
+            self.portal.after_call = None
+            self.settle()
+
+    def shown(self, path, who="staff"):
+        """Return a page's text on one line, without its markup."""
+        page = self.get(who, path)
+        assert page.status_code == 200
+        return " ".join(unescape(re.sub("<[^>]*>", " ", page.text)).split())
 
     def settle(self):
         """Run the background work that follows a change within seconds."""
@@ -86,6 +133,7 @@ class Town:
     def read(self, entry):
         """Return a journal entry's text on one line."""
         file = self.get("staff", f"/api/v1/documents/{entry.document_id}/content")
+        assert file.status_code == 200, file.text
         return " ".join(text_of(file.content).split())
 
     def letter(self, case_id, kind):
@@ -108,17 +156,19 @@ class Town:
             self.firm_ids[firm] = self.call(None, request).firm_id
 
     def _add_person(self, who, mobile):
-        login = {"utility": UTILITY, "email": f"{who}@liv.example", "password": PASSWORD}
-        roles, portal = {"staff_roles": ROLES.get(who)}, "operator"
+        roles = {"staff_roles": ROLES.get(who)}
         if who in FIRM_OF:
             roles = {
                 "firm_orgnr": ORGNRS[FIRM_OF[who]],
                 "firm_roles": ROLES.get(who, ["firm_admin"]),
             }
-            portal = "contractor"
-        person = ImportPerson(**login, **roles, name=f"{NAMES[who]} Lie", mobile=mobile)
+        person = ImportPerson(**_login(who), **roles, name=f"{NAMES[who]} Lie", mobile=mobile)
         self.people[who] = self.call(None, person).person_id
-        attempt = self.portal.call(BeginLogin(**login, portal=portal)).attempt
+        self._log_in(who)
+
+    def _log_in(self, who):
+        portal = "contractor" if who in FIRM_OF else "operator"
+        attempt = self.portal.call(BeginLogin(**_login(who), portal=portal)).attempt
         code = self.portal.last_code()
         secret = self.portal.call(CompleteFactor(attempt=attempt, method="sms", code=code)).secret
         self.secrets[who] = secret

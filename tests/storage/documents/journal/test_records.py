@@ -139,7 +139,10 @@ def test_restating_adds_what_is_missing_and_changes_no_number(store: ObjectStore
     consume(message("ny"))
     before = {each.document_id: each.journal_number for each in whole_journal()}
     assert before[file] == 1
-    old = [application_of(received()), record("step:5", "accept_notice", at=NOON + timedelta(1))]
+    old = [
+        application_of(received(), NOON),
+        record("step:5", "accept_notice", at=NOON + timedelta(1)),
+    ]
     event = JournalRestated(**about(4, "in_progress"), records=[*old, message("ny").record])
     consume(event, event)
     after = {each.document_id: (each.journal_number, each.record) for each in whole_journal()}
@@ -153,7 +156,7 @@ def test_a_restated_application_does_not_reveal_a_shielded_file(store: ObjectSto
     consume(message("ny"))
     shield(file)
     named = received().model_copy(update={"summary": [({"nb": "Vedlegg"}, "legeerklæring.pdf")]})
-    consume(JournalRestated(**about(4, "in_progress"), records=[application_of(named)]))
+    consume(JournalRestated(**about(4, "in_progress"), records=[application_of(named, NOON)]))
     assert [each.record for each in whole_journal(KARI)] == ["message"]
     lift(file)
     assert "application" in [each.record for each in whole_journal(KARI)]

@@ -16,8 +16,8 @@ from services.chassis.messages import Actor
 from services.chassis.objects import ObjectStore
 from services.documents.contract.errors import CaseUnknown, TooMuchForOnePdf
 from services.documents.contract.operations import BindCaseFiles
+from services.documents.previews import merging
 from services.documents.previews import sweeps as previews_sweeps
-from services.documents.previews.operations import case_pdf
 from services.documents.store.files import MERGED_PDF_PREFIX
 from tests.storage.documents.entries import sent, shield
 from tests.storage.documents.previews.test_pages import arrived
@@ -120,7 +120,7 @@ def test_oversized_pdf_is_refused_and_leaves_nothing_stored(
     arrived(store, pdf_fdv_separator())
     for limit, most in (("MAX_PARTS", 0), ("MAX_BYTES", 100)):
         with monkeypatch.context() as narrow:
-            narrow.setattr(case_pdf, limit, most)
+            narrow.setattr(merging, limit, most)
             with pytest.raises(TooMuchForOnePdf):
                 bound(store)
     bound(store)

@@ -79,6 +79,7 @@ def test_urgent_order_without_time_or_position_drafts_an_acute_notice(known: Dri
     known.consume(changed(2, starts_at=None, lat=None, lon=None))
     (draft,) = notices(known)
     assert (draft.kind, draft.shapes, draft.ends_at) == ("acute_closure", [], None)
+    assert draft.lead["nb"].startswith("Vi stengte vannet")  # also true of one done early
 
 
 def test_move_retains_what_staff_wrote(drafted: Driver) -> None:

@@ -125,6 +125,7 @@ def test_released_layouts_are_unchanged() -> None:
         "1": "75ead1714a2432f3",
         "2": "788b44b2a37cbdc9",
         "3": "bfab6e15ca0bc22b",
+        "4": "70f1628b0a32826d",
         "wrapping": "3ce87782cc3359be",
     }
 

@@ -147,7 +147,7 @@ async def test_staff_export_words_the_waiting_party_for_staff(
     bus.open_session("sigrid", SIGRID, "operator")
     bus.answer(ExportCases, CasePage(items=[row("Første", waiting_on="firm")]))
     answer = await staff_client.get("/api/v1/cases.csv", headers=by_cookie("sigrid"))
-    assert "Foretaket må svare" in answer.text
+    assert "Søkeren må svare" in answer.text
     assert "Dere må svare" not in answer.text
 
 

@@ -309,7 +309,7 @@ async def test_firm_and_staff_see_that_a_fix_awaits_inspection(
     bus.open_session("kari", KARI)
     show_case(bus, status="approved", waiting_on="utility")
     page = (await staff_client.get("/saker/case-1", headers=SIGNED)).text
-    assert "Foretaket har levert noe på nytt" in page
+    assert "Søkeren har levert noe på nytt" in page
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
     assert "Er grøften åpen, så vent med å fylle igjen" in page
 

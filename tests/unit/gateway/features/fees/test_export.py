@@ -54,6 +54,6 @@ async def test_the_file_has_every_page(staff_client: AsyncClient, bus: Bus) -> N
     file = await staff_client.get("/api/v1/operator/invoice-basis.csv", headers=by_cookie("staff"))
     job = "wasted_trip;Bomtur;VA-1;B-1;\"Rør; Sønn\";311153056;'=1+1;Storgata 14;'-4471"
     assert file.text.splitlines()[1:] == [
-        f"a1;2026-09-07;wasted_trip;{job};;;1000,05;0;0,00;1000,05;",
-        f"a2;2026-09-07;credit;{job};a1;'@x;-1000,05;0;0,00;-1000,05;",
+        f"a1;2026-09-07;wasted_trip;{job};;;1000,05;0;0,00;1000,05;;",
+        f"a2;2026-09-07;credit;{job};a1;'@x;-1000,05;0;0,00;-1000,05;;",
     ]

@@ -1,0 +1,102 @@
+"""Appeals that come by post. See docs/paper-cases.md#appeals."""
+
+from __future__ import annotations
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.appeals import (
+    AppealDecision,
+    OverturnDecision,
+    WithdrawAppeal,
+)
+from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.staff_cases import LinkAppeal, ListUnlinkedAppeals
+from tests.storage.lives.model import PRIVATE
+
+
+def appeal(others, case, ago=0):
+    return others.register("KLAGE", ago, followed_case=case.number)
+
+
+def overturn(others, case):
+    if case.status == "received":
+        others.call(AssignCase(case_id=case.case_id))
+    return others.call(OverturnDecision(case_id=case.case_id, reason="Medhold"), "approver")
+
+
+def test_an_owners_appeal_sets_a_firms_permit_aside(life):
+    life.approve()
+    own_case = appeal(life.others, life.case)
+    assert life.others.reload(life.case).status == "appealed"
+    with pytest.raises(RemoteRefusal):
+        life.call("a", WithdrawAppeal(**life.on))
+    overturn(life.others, own_case)
+
+    case = life.others.reload(life.case)
+    assert (case.status, case.decision) == ("in_progress", None)
+    mails = "SELECT message FROM delivery WHERE message ~ 'appeal'"
+    assert len(set(life.town.portal.sql("notify", mails))) >= 2
+    assert PRIVATE not in life.town.shown(f"/saker/{case.case_id}", "a")
+
+
+def test_a_successful_appeal_ends_a_repair_order(life):
+    others = life.others
+    case = others.give_notice(email="pia@liv.example")
+    others.order_repair(case.case_id)
+    overturn(others, others.receive(AppealDecision, case, text="Røret er kommunens"))
+
+    assert others.reload(case).repair.repair_by is None
+    assert "Tett røret" not in life.town.shown(f"/eier/{life.links(case.case_id)[-1]}", "public")
+
+
+@pytest.mark.parametrize(("ago", "state"), [(9, "in_time"), (8, "late")])
+def test_lateness_is_judged_from_the_day_of_receipt(life, ago, state):
+    others = life.others
+    case = others.decide(others.register("SAN"), "refused")
+    others.post()
+    others.wait(30)  # the three weeks ended nine days ago
+    appeal(others, case, ago)
+
+    assert others.reload(case).appeal.state == state
+
+
+def test_an_appeal_is_never_late_while_the_decision_is_unposted(life):
+    case = life.others.decide(life.others.register("SAN"), "refused")
+    life.others.wait(60)
+
+    assert life.others.receive(AppealDecision, case, text="Urimelig").appeal.state == "in_time"
+
+
+def test_an_appeal_must_name_a_decision(life):
+    for number in ("VA-2020-000999", life.case.number):
+        with pytest.raises(RemoteRefusal, match="InvalidForm"):
+            life.others.register("KLAGE", followed_case=number)
+
+
+def test_a_withdrawn_appeal_restores_the_decision(life):
+    life.approve()
+    life.others.receive(WithdrawCase, appeal(life.others, life.case))
+
+    assert life.others.reload(life.case).status == "approved_with_conditions"
+
+
+@pytest.mark.parametrize(("has_won", "status"), [(False, "appealed"), (True, "in_progress")])
+def test_an_appeal_that_never_reached_its_decision_is_listed_and_linked(life, has_won, status):
+    others = life.others
+    life.approve()
+    own_case = others.register("KLAGE", ago=0)
+    if has_won:
+        overturn(others, own_case)
+    life.town.portal.sql(  # as release 0.4 left it
+        "cases",
+        """UPDATE "case" SET form = form || jsonb_build_object('followed_case',
+        (SELECT number FROM "case" WHERE type = 'SAN')) WHERE type = 'KLAGE'""",
+    )
+
+    assert own_case.number in life.town.shown("/klager-uten-vedtak")
+    assert "Klager som ikke er knyttet til vedtaket 1" in life.town.shown("/?vis=alle")
+    others.call(LinkAppeal(case_id=own_case.case_id), "approver")
+    assert others.reload(life.case).status == status
+    assert life.call("staff", ListUnlinkedAppeals()).items == []

@@ -63,6 +63,7 @@ nav:
       - Objections: behaviour/objections.md
       - Standard texts: behaviour/standard-texts.md
       - Messages: behaviour/messages.md
+      - Paper cases: paper-cases.md
       - The property page: properties.md
       - As-built data: as-built.md
       - Reports: behaviour/reports.md
@@ -83,7 +84,7 @@ nav:
       - Rules and opinions: behaviour/rules.md
       - Wording of letters and messages: wording.md
       - Fees: fees.md
-      - Owners, paper cases and repair orders: owners.md
+      - Owners and repair orders: owners.md
       - The meter register: meters.md
       - Map layers: map-layers.md
       - Publishing: behaviour/publishing.md

@@ -79,7 +79,7 @@ def test_a_paper_application_is_refused_appealed_and_decided_anew(new_client, in
     notice.request_two_items(caseworker)
     expect(page.locator("#status")).to_contain_text("Søkeren må svare")
     look(page, "paper-case")
-    post(caseworker, case, "Mangelbrev")
+    post(caseworker, case, "Vi trenger mer")
     receive(caseworker, "Svar på mangelbrev", scan)
     for item in page.locator("[name=items]").all():
         item.check()

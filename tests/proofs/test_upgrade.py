@@ -118,7 +118,7 @@ def assert_opens_whole(system: Description, before: Before) -> None:
     """Assert that responses, files and audit entries are unchanged, using pre-upgrade sessions."""
     with data.users(system, before.cookies) as clients:
         responses = read_back(clients, before.stored)
-        assert list(data.differences(before.responses, responses)) == []
+        assert "\n".join(data.differences(before.responses, responses)) == ""
         audit_log = data.audit_log(clients["administrator"])
         assert list(data.differences(before.audit_log, audit_log)) == []
         for path in before.stored.previews:

@@ -41,8 +41,8 @@ FIRM_PATHS = (
     *("/me", "/firm", "/firm/users", "/firm/invitations", "/firm/api-keys"),
     *("/saved-views", "/former-cases"),
 )
-NOT_STORED = ("actions", "newer")
-"""Fields of a case that depend on the running version: its actions and its latest case types."""
+NOT_STORED = ("actions", "newer", "time_limit")
+"""Fields of a case that depend on the running version: what can be done with it now."""
 Users = dict[str, Visitor]
 Cookies = dict[str, dict[str, str]]
 
@@ -187,10 +187,11 @@ def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
                 found[f"{role} {name}{part}"] = client.get(f"/cases/{case_id}{part}")
             if listed := found.get(f"{role} {name}/documents"):  # the upgrade adds entries
                 listed["items"] = {each["document_id"]: each for each in listed["items"]}
-    for name in stored.staff_cases:  # the upgrade corrects a paper application's journal date
+    for name in stored.staff_cases:  # two wrong results of 0.4 are corrected
         for each in found[f"caseworker {name}/documents"]["items"].values():
+            del each["opening"]  # "not opened by the firm"
             if each["record"] == "application":
-                del each["sent_at"]
+                del each["sent_at"]  # the day of receipt as the journal date
     return found
 
 

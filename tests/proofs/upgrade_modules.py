@@ -121,5 +121,8 @@ def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:
     assert firm.post("/meter-lookups", {"property": PLACE})["number"] == "B1"
     billing = clients["administrator"].request("GET", "/operator/meter-exports/1.csv").text
     assert ";A1;" in billing
+    utilities = firm.get("/utilities")["items"]
+    for each in utilities:
+        del each["version"]  # a hash of all the fields, new ones too
     lines = list(csv.DictReader(billing.splitlines(), delimiter=";"))
-    return {"billing file": lines, "modules": firm.get("/utilities")}
+    return {"billing file": lines, "modules": utilities}

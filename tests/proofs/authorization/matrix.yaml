@@ -2030,6 +2030,7 @@
     GET /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}}
     POST /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}, form: {text: Uenig, received_on: "2020-01-15"}}
     POST /api/v1/operator/registered-cases/{case_id}/corrections: {body: {name: Pia Eier, reason: Feil navn}}
+    POST /api/v1/cases/{case_id}/actions/cancel_registration: {body: {reason: Dobbelt}}
     POST /api/v1/operator/unlinked-appeals/{case_id}/link: {body: {}}
 
 - rule: Neither a firm's case nor an unknown appeal has a registration to change

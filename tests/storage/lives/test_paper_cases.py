@@ -14,6 +14,7 @@ from services.cases.contract.operations.fees import GetInvoiceBasis
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reading import GetCase, ListCases
+from services.cases.contract.operations.sent_letters import WithdrawLetter
 from services.cases.contract.operations.staff_cases import CancelRegistration, CorrectRegistration
 from services.documents.contract.operations import ShieldDocument
 from services.documents.contract.operations.archive import SetArchiveSettings
@@ -82,7 +83,8 @@ def test_a_firm_never_learns_who_a_shielded_applicant_is(life, shields_first):
     shield = ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD)
     if shields_first:
         others.call(shield)
-    others.decide(case)
+    others.call(WithdrawLetter(case_id=ask(others, case).case_id, reason="Trengs ikke"))
+    others.decide(others.reload(case))
     if not shields_first:
         others.call(shield)
     others.call(TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt av eier"))
@@ -95,7 +97,7 @@ def test_a_firm_never_learns_who_a_shielded_applicant_is(life, shields_first):
 
 def test_the_public_journal_names_no_person_however_the_name_is_spelt(life):
     others = life.others
-    case = others.register()
+    case = others.register(ago=0)
     entry = {"document_id": others.entries(case)[0].document_id, "reason": "Etternavn først"}
     others.call(CorrectEntry(**entry, correspondent=f"{PRIVATE}, Pia"))
 

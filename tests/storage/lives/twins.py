@@ -83,7 +83,7 @@ class Twins:
             "start": 3 * (status == "approved"),
             "complete": 5 * (status == "under_construction"),
             "close": status in ("approved", "under_construction"),
-            "shield": 1.5 * (not self.is_shielded),
+            "shield": (4 if is_open else 1) * (not self.is_shielded),
             "attach": (not self.is_attached and status in ("in_progress", "approved"))
             * (1 + 3 * self.is_shielded),
             "wait": 1,

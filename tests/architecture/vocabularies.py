@@ -153,6 +153,8 @@ NOTED = frozenset(
         "end_party",
         "invite_party",
         "link_appeal",
+        "notify_of_appeal",
+        "notify_of_withdrawn_appeal",
         "order_route",
         "post_letter",
         "publish_document",

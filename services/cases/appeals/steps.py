@@ -11,15 +11,19 @@ from dataclasses import replace
 from typing import Any
 
 from services.cases.case import records
+from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import NothingToAppeal
 from services.cases.contract.events.appeals import AppealHandled, AppealPrepared, CaseAppealed
 from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.enums import AppealStep
 from services.cases.contract.types.parties import PersonRef
+from services.cases.contract.types.records import ReminderSubject
 from services.cases.contract.types.registration import Appellant, Registration
 from services.cases.domain.deadlines import local_day
 from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
+from services.chassis.messages import Actor
 
 RESTORING = frozenset({"withdraw_appeal", "reject_appeal", "uphold_decision"})
 """Actions that leave the decision in force and restore the case's status from before the appeal."""
@@ -42,7 +46,7 @@ def start_appeal(
     late = appeal_until is not None and appeal_until <= received_at
     whose: Appellant | None = None
     if case.registered:
-        whose = "other_party" if appeal_case else "applicant"
+        whose = "other_party" if appeal_case and appeal_case.row.is_registered else "applicant"
         document_ids = list(dict.fromkeys([*document_ids, *case.registered.document_ids]))
     is_other = whose == "other_party"
     case.apply("appeal", facts={"late": late, **({"other_party": True} if is_other else {})})
@@ -61,6 +65,8 @@ def start_appeal(
         case_id=appeal_case.row.id if appeal_case else None,
         case_number=appeal_case.row.number if appeal_case else None,
     )
+    if is_other:
+        _notify_person(case, "notify_of_appeal")
     case.emit(
         CaseAppealed,
         text=text,
@@ -77,10 +83,10 @@ def start_appeal(
 def start_appeal_by_case(decided: LockedCase, appeal_case: LockedCase) -> None:
     """File an appeal submitted as a separate case, using its long-text answers as the grounds.
 
-    One that staff registered counts from its day of receipt.
+    One that staff register or reopen counts from its day of receipt.
     """
     form, sent_at = appeal_case.row.form, appeal_case.row.submitted_at
-    if appeal_case.row.is_registered and sent_at:
+    if sent_at and not appeal_case.by_firm:
         decided.registered = Registration(received_on=local_day(sent_at))
         appeal_case.note("link_appeal", {"case_id": decided.row.id, "number": decided.row.number})
     texts = [
@@ -129,7 +135,7 @@ def handle_appeal(
     """
     row = case.row
     restores = action in RESTORING and row.appeal is not None and row.lifecycle != "appeal"
-    is_other = case.registered and row.appeal and row.appeal.registered_for == "other_party"
+    is_other = row.appeal is not None and row.appeal.registered_for == "other_party"
     case.apply(
         action,
         outcome=row.appeal.status_before if restores and row.appeal else "",
@@ -142,6 +148,8 @@ def handle_appeal(
         case.set_decision_aside()
     body = row.appeal.body if row.appeal else None
     record = records.of_step(case.last_step, reason)
+    if is_other and step == "withdrawn":
+        _notify_person(case, "notify_of_withdrawn_appeal")
     case.emit(AppealHandled, step=step, reason=reason, body=body, record=record)
     if sets_aside:
         LockedOrder.end_all(case, reason)
@@ -164,6 +172,43 @@ def handle_on_appealed_case(
     handle_appeal(decided, action, step, reason, **changes)
     if row.appeal is not None:
         case.stored_context = replace(case.stored_context, appeal=row.appeal.state)
+
+
+def cancel_on_appealed_case(case: LockedCase) -> None:
+    """Remove a wrongly registered appeal from the case that `case` appeals, if there is one."""
+    row = _lock_appealed_case(case)
+    if row is None or row.appeal is None:
+        return
+    decided, system = LockedCase(case.work, row), Actor.system("cases", row.utility)
+    decided.apply("cancel_appeal", outcome=row.appeal.status_before, actor=system)
+    row.appeal = None
+    record = records.of_step(decided.last_step)
+    decided.emit(AppealHandled, step="cancelled", reason="", body=None, record=record)
+
+
+def contests(appeal: Case, decided: GuardedCase) -> bool:
+    """Return whether the case's present decision can be appealed, and is older than the appeal."""
+    decided_at = decided.row.decided_at
+    is_older = decided_at is not None and local_day(decided_at) <= local_day(appeal.begun_at)
+    return is_older and decided.can_be_appealed
+
+
+def resume_on_appealed_case(case: LockedCase) -> None:
+    """File a reopened appeal case's appeal again. Raises NothingToAppeal."""
+    row = case.find_followed_case() if case.row.lifecycle == "appeal" else None
+    if row is None or case.find_appealed_case():
+        return
+    case.work.session.refresh(row, with_for_update=True)
+    decided = LockedCase(case.work, row)
+    if not contests(case.row, decided):
+        raise NothingToAppeal
+    start_appeal_by_case(decided, case)
+
+
+def _notify_person(case: LockedCase, notice: ReminderSubject) -> None:
+    """Write a letter about another party's action. A firm gets a mail instead."""
+    if case.row.applicant.is_person:
+        case.note(notice, {}, actor=Actor.system("cases", case.row.utility))
 
 
 def _lock_appealed_case(case: LockedCase) -> Case | None:

@@ -242,10 +242,15 @@ class LockedCase(VisibleCase):
             self.emit(FirmReplaced, actor=system, before=before, why="merged")
 
     def note(
-        self, action: str, facts: dict[str, Any], *, actor: Actor | None = None
+        self,
+        action: str,
+        facts: dict[str, Any],
+        *,
+        actor: Actor | None = None,
+        internal: bool = False,
     ) -> CaseHistory:
         """Add a history entry, shown in the timeline, without a transition."""
-        return self._write_history(action, facts, actor or self.actor)
+        return self._write_history(action, facts, actor or self.actor, internal=internal)
 
     def emit(self, event: type[E], *, actor: Actor | None = None, **facts: Any) -> None:
         """Publish a case event with the fields common to all, and record it for the change feed."""

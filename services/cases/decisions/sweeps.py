@@ -45,10 +45,11 @@ def give_interim_answers(work: Work) -> int:
         case = lock_as_system(work, row)
         case.apply("answer_interim")
         row.interim_due_at = None
+        is_ahead = row.deemed_at and row.expected_by and work.now < row.deemed_at < row.expected_by
         case.emit(
             InterimAnswerGiven,
             received_at=row.received_at,
-            expected_by=row.expected_by,
+            expected_by=row.deemed_at if is_ahead else row.expected_by,
             given_at=work.now,
         )
     return len(rows)

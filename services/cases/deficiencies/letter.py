@@ -53,7 +53,8 @@ def send(
         facts["document_ids"] = enclosed
     case.apply("request_information", outcome=severity, facts=facts)
     row.due_at = letter.due_at
-    if severity == "major":
+    may_be_granted = row.deemed_at is not None and row.deemed_at <= case.work.now
+    if severity == "major" and not may_be_granted:
         row.complete_at = None
     letters.delete_prepared(session, row.id)
     return letter, items

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from services.cases.appeals.steps import handle_on_appealed_case
+from services.cases.appeals.steps import cancel_on_appealed_case, handle_on_appealed_case
 from services.cases.case import records
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.life import CaseWithdrawn
@@ -24,7 +24,14 @@ def withdraw(
         case.erase_draft()
     record = records.of_step(case.last_step) if row.submitted_at else None
     case.emit(CaseWithdrawn, record=record, cancelled=is_cancelled)
-    shown = "" if is_cancelled else reason  # the reason for a cancellation is internal
-    handle_on_appealed_case(
-        case, "withdraw_appeal", "withdrawn", shown, state="withdrawn", settled_at=case.work.now
-    )
+    if is_cancelled:
+        cancel_on_appealed_case(case)
+    else:
+        handle_on_appealed_case(
+            case,
+            "withdraw_appeal",
+            "withdrawn",
+            reason,
+            state="withdrawn",
+            settled_at=case.work.now,
+        )

@@ -92,11 +92,13 @@ def extend(work: Work, case: Case, rule: DeadlineRule, request: ExtendCase) -> d
 
 def undo_reset(session: Session, case: Case) -> None:
     """Turn the processing clock's current reset into a pause, after a deficiency letter proved
-    unnecessary.
+    unnecessary. The case counts as complete from the same time as before the letter.
     """
     intervals = _intervals(session, case)
     if intervals:
         intervals[-1].resets = False
+        starts = [intervals[0].since, *(x.until for x in intervals if x.resets and x.until)]
+        case.complete_at = case.complete_at or starts[-1]
 
 
 def move_pause(session: Session, case: Case, at: datetime) -> None:

@@ -75,7 +75,7 @@ def compose(
     """Compose a record deterministically. `utility` is the utility's name."""
     texts = catalogue().bound(language)
     firm = record.firm_name or case.applicant.name
-    if record.from_other_party:
+    if record.from_other_party and record.incoming:
         firm = catalogue().text("record.other_party", JOURNAL_LANGUAGE)
     if record.subject in ("owner_confirmed", "owner_objected"):
         firm = catalogue().text("record.owner", JOURNAL_LANGUAGE)
@@ -137,7 +137,10 @@ def _as_letter(
     body, language = _body(record, texts), texts.language
     if record.subject != "message":
         day = _translate(dict(record.facts).get("until", {}), language)
-        body.insert(0, bodies.paragraph(texts(f"by_post.record.{record.subject}", day=day)))
+        key = f"by_post.other_party.{record.subject}"
+        if not (record.from_other_party and catalogue().has(key)):
+            key = f"by_post.record.{record.subject}"
+        body.insert(0, bodies.paragraph(texts(key, day=day)))
     references = {
         "common.number": case.number,
         "common.date": show_date(record.at, language),

@@ -24,7 +24,9 @@ from services.documents.store.files import staging_file
 
 @autocommit
 def list_letters_to_post(request: ListLettersToPost, work: Work) -> LettersToPost:
-    rows = posting.list_letters(work.session, work.actor.utility, request.posting, request.limit)
+    rows = posting.list_letters(
+        work.session, work.actor.utility, request.posting, request.case_id, request.limit
+    )
     items = [
         LetterToPost(
             document=document.view(),

@@ -15,12 +15,14 @@ _WITH_CASE = select(Document, CaseAccess).join(CaseAccess, CaseAccess.case_id ==
 
 
 def list_letters(
-    session: Session, utility: str, posting: Posting, limit: int
+    session: Session, utility: str, posting: Posting, case_id: str, limit: int
 ) -> Sequence[Row[Document, CaseAccess, int]]:
     """List letters with their cases and their total. A replaced letter no longer waits."""
     found = _WITH_CASE.add_columns(func.count().over()).where(
         Document.utility == utility, Document.posting == posting, Document.state != "rejected"
     )
+    if case_id:
+        found = found.where(Document.case_id == case_id)
     if posting == "waiting":
         found = found.where(Document.replaced_by.is_(None)).order_by(Document.created_at)
     else:

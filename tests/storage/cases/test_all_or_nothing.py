@@ -75,7 +75,7 @@ from tests.storage.cases.fault_injecting_driver import (
 )
 from tests.storage.cases.journal.test_records import steps_without_record
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
-from tests.storage.lives.other_cases import PLACE, TO
+from tests.storage.lives.other_cases import TO
 
 
 @pytest.fixture
@@ -280,14 +280,11 @@ def test_draft_expiry_and_file_rejection_are_atomic(
     assert driver.look(case).status == "information_requested"
 
 
-@breaks("cancel_registration")
+@breaks("cancel_registration", "cancel_appeal")
 def test_cancelling_a_registration_is_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
+    contested = {"followed_case": driver.decided(outcome="approved").number}
     on_paper = RegisterCase(
-        type="RORM",
-        channel="paper",
-        received_on=clock.today(),
-        values={"properties": [PLACE]},
-        **TO,
+        type="KLAGE", channel="paper", received_on=clock.today(), values=contested, **TO
     )
     case = driver.request(on_paper, CASEWORKER)
     cancelled = careful.request(CancelRegistration(case_id=case.case_id, reason=REASON), CASEWORKER)

@@ -9,6 +9,7 @@ from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.endings import ExtendCase
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.operations.sent_letters import WithdrawLetter
 from services.chassis.norway import end_of_day
 from tests.storage.lives.other_cases import days
 from tests.storage.lives.town import UTILITY
@@ -95,3 +96,24 @@ def test_the_oil_application_asks_what_makes_it_complete(life):
 
     names = {field.name for step in steps for field in step.fields}
     assert {"requirements", "affected_interests", "neighbours_notified_on"} <= names
+
+
+@pytest.mark.parametrize(("ago", "while_asked"), [(30, None), (50, -8)])
+def test_a_major_deficiency_neither_undoes_a_passed_day_nor_counts_once_withdrawn(
+    life, ago, while_asked
+):
+    others = life.others
+    case = others.register("UTSL", ago=ago)
+    on = {"case_id": case.case_id}
+    others.call(AssignCase(**on))
+    asked = others.call(RequestInformation(**on, missing=[{"text": "Kart"}], severity="major"))
+
+    assert asked.deemed_at == (while_asked and end_of_day(days(while_asked)))
+    assert others.call(WithdrawLetter(**on, reason="Sendt i feil sak")).deemed_at == case.deemed_at
+
+
+def test_an_interim_answer_promises_no_day_after_the_six_weeks(life):
+    case = life.others.register("UTSL", ago=40)
+    life.others.wait(0, "give_interim_answers")
+
+    assert "6. januar 2027" in life.town.letter(case.case_id, "interim")

@@ -46,6 +46,13 @@ def test_a_letter_is_listed_until_staff_say_when_it_was_sent(life):
     assert others.reload(case).awaits_notice
 
 
+def test_the_link_from_a_case_lists_only_its_letters(life):
+    first, second = life.others.register(), life.others.register()
+
+    page = life.town.shown(f"/brev-til-post?velg={second.case_id}")
+    assert (first.number in page, second.number in page) == (False, True)
+
+
 def test_a_firms_letters_are_not_listed_but_have_the_letterhead(life):
     life.approve()
 

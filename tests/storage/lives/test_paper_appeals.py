@@ -8,11 +8,17 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.appeals import (
     AppealDecision,
     OverturnDecision,
+    RejectAppeal,
     WithdrawAppeal,
 )
 from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.endings import ReopenCase
 from services.cases.contract.operations.handling import AssignCase
-from services.cases.contract.operations.staff_cases import LinkAppeal, ListUnlinkedAppeals
+from services.cases.contract.operations.staff_cases import (
+    CancelRegistration,
+    LinkAppeal,
+    ListUnlinkedAppeals,
+)
 from tests.storage.lives.model import PRIVATE
 
 
@@ -80,6 +86,54 @@ def test_a_withdrawn_appeal_restores_the_decision(life):
     life.others.receive(WithdrawCase, appeal(life.others, life.case))
 
     assert life.others.reload(life.case).status == "approved_with_conditions"
+
+
+def test_a_reopened_appeal_reaches_the_decision_again(life):
+    others = life.others
+    life.approve()
+    on = {"case_id": appeal(others, life.case).case_id}
+    others.call(AssignCase(**on))
+    others.call(RejectAppeal(**on, reason="Ikke part"), "approver")
+    overturn(others, others.call(ReopenCase(**on, reason="Er part"), "approver"))
+
+    assert others.reload(life.case).status == "in_progress"
+    with pytest.raises(RemoteRefusal, match="NothingToAppeal"):
+        others.call(ReopenCase(**on, reason="En gang til"), "approver")
+    assert "Det tidligere vedtaket gjelder ikke" in life.town.shown(
+        f"/saker/{life.case.case_id}", "a"
+    )
+
+
+@pytest.mark.parametrize("ending", ["avvist", "trukket", "ved en feil"])
+def test_a_person_gets_letters_of_their_own_about_a_neighbours_appeal(life, ending):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    others.post()
+    own_case = others.call(AssignCase(case_id=appeal(others, case).case_id))
+    if ending == "trukket":
+        others.receive(WithdrawCase, own_case)
+    else:
+        command = RejectAppeal if ending == "avvist" else CancelRegistration
+        others.call(command(case_id=own_case.case_id, reason="Grunnen"), "approver")
+
+    arrival, outcome = (life.town.read(x) for x in others.unposted() if x.case_id == case.case_id)
+    assert "En annen part har klaget" in arrival
+    assert ending in outcome
+    assert "Dere kan klage" not in outcome
+
+
+def test_an_appeal_on_the_wrong_case_is_cancelled_and_not_withdrawn(life):
+    life.approve()
+    on = {"case_id": appeal(life.others, life.case).case_id}
+    life.others.call(CancelRegistration(**on, reason="Feil sak"))
+
+    case = life.others.reload(life.case)
+    assert (case.status, case.appeal) == ("approved_with_conditions", None)
+    assert life.town.entries()[-1].journal_type == "U"
+    page = life.town.shown(f"/saker/{case.case_id}", "a")
+    assert "registrert ved en feil" in page
+    assert "trukket" not in page.lower()
+    assert "Feil sak" not in page
 
 
 @pytest.mark.parametrize(("has_won", "status"), [(False, "appealed"), (True, "in_progress")])

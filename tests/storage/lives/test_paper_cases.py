@@ -92,7 +92,7 @@ def test_a_firm_never_learns_who_a_shielded_applicant_is(life, shields_first):
     entries = others.entries(case, "b")
     shown = [town.call("b", GetCase(case_id=case.case_id)), entries, *map(town.read, entries)]
     shown.append(town.shown(f"/saker/{case.case_id}", "b"))
-    assert not re.search(f"{PRIVATE}|Postboks 7", str(shown))
+    assert not re.search(f"{PRIVATE}|Postboks 7|Hvor går ledningen|Vurdert", str(shown))
 
 
 def test_the_public_journal_names_no_person_however_the_name_is_spelt(life):
@@ -203,6 +203,17 @@ def test_a_correction_reaches_the_journal_the_search_and_the_next_letter(life):
         others.call(
             CorrectRegistration(case_id=case.case_id, values={"properties": [PLACE]}, reason="Sent")
         )
+
+
+def test_the_reason_for_a_correction_is_for_staff_only(life):
+    on = {"case_id": life.others.register("SAN").case_id}
+    life.others.call(CorrectRegistration(**on, name="Pia Rettesen", reason="Samlivsbrudd"))
+    life.others.call(TransferCase(**on, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+
+    parts = ("", "/timeline", "/submissions", "/documents")
+    paths = [f"/api/v1/cases/{on['case_id']}{part}" for part in parts]
+    assert "Samlivsbrudd" not in str([life.town.shown(path, "b") for path in paths])
+    assert "Samlivsbrudd" in life.town.shown(f"/saker/{on['case_id']}")
 
 
 def test_a_repair_order_goes_to_the_corrected_owner(life):

@@ -82,7 +82,7 @@ class Twins:
             "withdraw_appeal": 2 * (status == "appealed" and not self.appeal_cases),
             "start": 3 * (status == "approved"),
             "complete": 5 * (status == "under_construction"),
-            "close": status in ("approved", "under_construction"),
+            "close": status == "approved",
             "shield": (4 if is_open else 1) * (not self.is_shielded),
             "attach": (not self.is_attached and status in ("in_progress", "approved"))
             * (1 + 3 * self.is_shielded),
@@ -208,7 +208,8 @@ class Twins:
 
 def statuses_and_deadlines_agree(twins):
     def state(case):
-        days = [case.expected_by, case.due_at, case.decision and case.decision.appeal_until]
+        due_at = None if case.status == "completion_reported" else case.due_at  # may be later
+        days = [case.expected_by, due_at, case.decision and case.decision.appeal_until]
         appeal = case.appeal and (case.appeal.state, local_day(case.appeal.received_at))
         return case.waiting_on, [x and local_day(x) for x in days], appeal
 
@@ -226,12 +227,15 @@ def fees_agree(twins):
 
 
 def journals_agree(twins):
-    """The person's receipt is written later, and only the firm attached a file."""
+    """The person's receipt is written later, and only the firm attached a file.
+
+    The firm learns of a neighbour's appeal by mail, which is no entry.
+    """
     portal, paper = (
         [
             (x.journal_type, x.letter or x.record, x.letter == "receipt" or x.dated_on)
             for x in entries
-            if x.letter or x.record
+            if (x.letter or x.record) and x.title != "Varsel om klage"
         ]
         for entries in twins.journals
     )

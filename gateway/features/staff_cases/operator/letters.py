@@ -35,10 +35,10 @@ PATH = "/brev-til-post"
 async def show_letters_to_post(
     request: Request, caller: Poster, vis: Posting = "waiting"
 ) -> Response:
-    """List the letters in one state. The query's `velg` ticks those of one case, or `alle`."""
-    found, form = await caller.call(ListLettersToPost(posting=vis)), await read_form(request)
-    wanted = request.query_params.get("velg")
-    preselected = [x.document for x in found.items if wanted in ("alle", x.document.case_id)]
+    """List the letters in one state. The query's `velg` ticks `alle`, or shows one case's."""
+    wanted, form = request.query_params.get("velg", "")[:100], await read_form(request)
+    found = await caller.call(ListLettersToPost(posting=vis, case_id=wanted.removeprefix("alle")))
+    preselected = [x.document for x in found.items if wanted]
     return await page(
         request,
         caller,

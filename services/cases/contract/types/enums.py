@@ -113,7 +113,9 @@ DeficiencyReason = Literal[
 AppealState = Literal["in_time", "late", "admitted", "sent_on", "withdrawn"]
 
 
-AppealStep = Literal["admitted", "rejected", "withdrawn", "sent_on", "upheld", "overturned"]
+AppealStep = Literal[
+    "admitted", "rejected", "withdrawn", "sent_on", "upheld", "overturned", "cancelled"
+]
 
 
 FaultCode = Literal[

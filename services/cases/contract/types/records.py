@@ -36,8 +36,15 @@ StepSubject = Literal[
     "owner_signed",
 ]
 """The timeline's actions that are published in `CaseEvent.steps`."""
-ReminderSubject = Literal["remind", "remind_of_documentation", "remind_of_duty", "warn_of_lapse"]
-"""Reminders. A firm gets them as messages; to a person they are letters, and so records."""
+ReminderSubject = Literal[
+    "remind",
+    "remind_of_documentation",
+    "remind_of_duty",
+    "warn_of_lapse",
+    "notify_of_appeal",
+    "notify_of_withdrawn_appeal",
+]
+"""Reminders and notices. A firm gets them as messages, and a person as recorded letters."""
 RecordSubject = Literal[
     "application",
     "answer",
@@ -61,6 +68,7 @@ RecordSubject = Literal[
     "send_on_appeal",
     "overturn_decision",
     "uphold_decision",
+    "cancel_appeal",
     "cancel_registration",
     "correct_registration",
     StepSubject,
@@ -82,7 +90,7 @@ class CaseRecord(Message):
     received_on: date | None = Field(default=None, exclude_if=lambda day: day is None)
     """The day of receipt, if `by` is the member of staff who registered it at the time `at`."""
     from_other_party: bool = Field(default=False, exclude_if=lambda is_other: not is_other)
-    """Whether the sender is a party other than the applicant and the firms."""
+    """Whether another party than the applicant and the firms sent it, or the appeal it concerns."""
     by: str = ""
     """The author's name; empty if the portal acted by itself."""
     firm_id: str = ""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.appeals.steps import resume_on_appealed_case
 from services.cases.case import completion_letter, on_behalf, records, repair_orders, surveys
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
@@ -104,7 +105,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     """Reopen a case; one that was closed after being answered returns to its previous status.
 
     Any other case is processed again: its deadline restarts and its decision is set aside. Raises
-    CaseNotFound, RoleMissing, ActionNotOpen.
+    CaseNotFound, RoleMissing, ActionNotOpen, and NothingToAppeal for an appeal without a decision.
     """
     case = LockedCase.load(work, request.case_id)
     was_closed = case.row.status == "closed"
@@ -113,6 +114,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     case.apply("reopen", outcome=outcome, facts={"reason": request.reason})
     if not outcome:
         case.set_decision_aside()
+        resume_on_appealed_case(case)
     elif outcome in IN_FORCE:
         surveys.refresh_comparison(case)
     case.emit(CaseReopened, reason=request.reason, record=records.of_step(case.last_step))

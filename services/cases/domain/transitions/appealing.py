@@ -77,6 +77,7 @@ def appeal_on_case(*sources: Status) -> tuple[Transition, ...]:
             "staff",
             ("handles_cases", "appeal_here_alone", "appeal_sent_on"),
         ),
+        *_restore_status(sources, "cancel_appeal", "system", ()),
         _staff("admit_appeal", "appealed", None, ("is_approver", "appeal_late")),
         _staff(
             "prepare_appeal",

@@ -97,9 +97,9 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     zone, owner = _zone_of_property(case), row.owner
     case.set_form(form)
     row.owner = owner  # the person is the same, so their link and any objection remain
-    step = case.note("correct_registration", {"reason": request.reason})
+    step = case.note("correct_registration", {"reason": request.reason}, internal=True)
     record = records.of_step(step, rows=rows)
-    submissions.add(work, row, text=request.reason, corrects=True)
+    submissions.add(work, row, corrects=True)
     if row.withheld and row.withheld.answers:
         row.withheld = row.withheld.with_answers({x: form[x] for x in changed if x in form})
     case.emit(RegistrationCorrected, record=record)

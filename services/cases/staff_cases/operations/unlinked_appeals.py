@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.cases.appeals.steps import handle_appeal, start_appeal_by_case
+from services.cases.appeals.steps import contests, handle_appeal, start_appeal_by_case
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen, NothingToAppeal
@@ -15,9 +15,7 @@ from services.cases.contract.operations.staff_cases import LinkAppeal, ListUnlin
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import CaseLink
 from services.cases.contract.types.registration import UnlinkedAppeal, UnlinkedAppeals
-from services.cases.domain.deadlines import local_day
 from services.cases.drafts.receiving import lock_followed_case
-from services.cases.model import Case
 from services.cases.store import paper_appeals
 from services.chassis.db.work import Work
 
@@ -32,7 +30,7 @@ def list_unlinked_appeals(_request: ListUnlinkedAppeals, work: Work) -> Unlinked
                 appeal=CaseLink(case_id=row.id, number=row.number),
                 received_at=row.begun_at,
                 contested_number=row.form[paper_appeals.REFERENCE],
-                can_be_linked=decided is not None and _contests(row, GuardedCase(work, decided)),
+                can_be_linked=decided is not None and contests(row, GuardedCase(work, decided)),
                 is_overturned=row.status == "closed",
             )
         )
@@ -49,7 +47,7 @@ def link_appeal(request: LinkAppeal, work: Work) -> CaseView:
         case.note("settle_unlinked_appeal", {})
         return case.view()
     decided = lock_followed_case(case)
-    if decided is None or not _contests(row, decided):
+    if decided is None or not contests(row, decided):
         raise NothingToAppeal
     start_appeal_by_case(decided, case)
     if row.status in ("appealed", "closed") and decided.row.appeal:  # already forwarded or won
@@ -60,10 +58,3 @@ def link_appeal(request: LinkAppeal, work: Work) -> CaseView:
         reason = f"{row.type_title['nb']} {row.number}"
         handle_appeal(decided, "overturn_decision", "overturned", reason, settled_at=work.now)
     return case.view()
-
-
-def _contests(appeal: Case, decided: GuardedCase) -> bool:
-    """Return whether the case's present decision can be appealed, and is older than the appeal."""
-    decided_at = decided.row.decided_at
-    is_older = decided_at is not None and local_day(decided_at) <= local_day(appeal.begun_at)
-    return is_older and decided.can_be_appealed

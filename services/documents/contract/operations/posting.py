@@ -24,6 +24,8 @@ class ListLettersToPost(Query[LettersToPost]):
     access = staff(*POSTING_ROLES)
 
     posting: Posting = "waiting"
+    case_id: str = Field(default="", max_length=100)
+    """Only this case's letters."""
     limit: int = Field(default=MAX_LETTERS, ge=1, le=MAX_LETTERS)
 
 

@@ -107,9 +107,13 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
 def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
     """Return the `sources` and `passages` of the entries that staff have shielded from firms.
 
+    They include the entries of a person whose application is shielded.
     A passage is no secret if a letter that firms can open has it too, such as a standard text.
     """
-    own = _shielded(Shielding.scope == "party", ~Shielding.along, ~Shielding.widened)
+    from_firms = Shielding.scope == "party"
+    own = _shielded(from_firms, ~Shielding.along, ~Shielding.widened) | (
+        Document.private_party & _shielded(from_firms)
+    )
     entries = _generated(session, case_id, own & Document.journal_type.in_(("I", "U")))
     passages = {passage for text in entries.values() for passage in text.written}
     if passages:

@@ -66,6 +66,7 @@ audit:
     step:
       admitted: Admitted
       overturned: Overturned
+      cancelled: Registered by mistake
       rejected: Rejected
       sent_on: Sent to the appeal body
       upheld: Upheld

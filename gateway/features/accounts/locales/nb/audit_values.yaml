@@ -66,6 +66,7 @@ audit:
     step:
       admitted: Tatt under behandling
       overturned: Omgjort
+      cancelled: Registrert ved en feil
       rejected: Avvist
       sent_on: Sendt til klageinstansen
       upheld: Opprettholdt

@@ -66,6 +66,7 @@ audit:
     step:
       admitted: Teken under behandling
       overturned: Gjort om
+      cancelled: Registrert ved ein feil
       rejected: Avvist
       sent_on: Sendt til klageinstansen
       upheld: Halde ved lag

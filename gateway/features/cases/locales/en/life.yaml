@@ -128,6 +128,7 @@ appeals:
   late_words: The appeal deadline was {day}. You can still appeal, and we will decide whether to consider it.
   in_time_words: The appeal deadline is {day}.
   work_goes_on: The permit remains valid while we process the appeal, so you can continue working. Report completion once the appeal has been decided.
+  permit_set_aside: The earlier decision no longer applies. Wait with the work until you get a new one.
   send: Submit appeal
   view: Our assessment
   view_help: This appears in the letter to the appeal body. The applicant gets a copy.

@@ -128,6 +128,7 @@ appeals:
   late_words: Klagefristen var {day}. Dere kan likevel klage, og vi avgjør om klagen blir behandlet.
   in_time_words: Klagefristen er {day}.
   work_goes_on: Tillatelsen gjelder mens vi behandler klagen, så dere kan arbeide videre. Meld arbeidet ferdig når klagen er avgjort.
+  permit_set_aside: Det tidligere vedtaket gjelder ikke lenger. Vent med arbeidet til dere får et nytt.
   send: Send klagen
   view: Vår vurdering
   view_help: Står i brevet til klageinstansen. Søkeren får kopi.

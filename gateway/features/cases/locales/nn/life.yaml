@@ -128,6 +128,7 @@ appeals:
   late_words: Klagefristen var {day}. De kan likevel klage, og vi avgjer om klaga blir handsama.
   in_time_words: Klagefristen er {day}.
   work_goes_on: Løyvet gjeld medan vi handsamar klaga, så de kan arbeide vidare. Meld arbeidet ferdig når klaga er avgjord.
+  permit_set_aside: Det tidlegare vedtaket gjeld ikkje lenger. Vent med arbeidet til de får eit nytt.
   send: Send klaga
   view: Vår vurdering
   view_help: Står i brevet til klageinstansen. Søkjaren får kopi.

@@ -65,6 +65,7 @@ posting:
     answer_interim: Interim answer written
     return_documentation: The documentation must be corrected
     remind: Warning of closing written
+    receive: The case was given a number
     remind_of_documentation: Reminder written
     remind_of_duty: Reminder written
     warn_of_lapse: Warning of lapse written
@@ -83,6 +84,9 @@ reason:
   has_firm: The case belongs to a firm.
 timeline:
   attach_firm: A firm was attached to the case
+  cancel_appeal: The appeal was registered by mistake
+  notify_of_appeal: Notice of the appeal written
+  notify_of_withdrawn_appeal: Notice of the withdrawal written
   cancel_registration: The registration was cancelled
   correct_registration: The registration was corrected
   link_appeal: The appeal was linked to the decision

@@ -65,6 +65,7 @@ posting:
     answer_interim: Foreløpig svar skrevet
     return_documentation: Dokumentasjonen må rettes
     remind: Varsel om avslutning skrevet
+    receive: Saken har fått saksnummer
     remind_of_documentation: Påminning skrevet
     remind_of_duty: Påminning skrevet
     warn_of_lapse: Varsel om bortfall skrevet
@@ -83,6 +84,9 @@ reason:
   has_firm: Saken tilhører et foretak.
 timeline:
   attach_firm: Et foretak er knyttet til saken
+  cancel_appeal: Klagen var registrert ved en feil
+  notify_of_appeal: Varsel om klagen skrevet
+  notify_of_withdrawn_appeal: Varsel om trukket klage skrevet
   cancel_registration: Registreringen er annullert
   correct_registration: Registreringen er rettet
   link_appeal: Klagen er knyttet til vedtaket

@@ -65,6 +65,7 @@ posting:
     answer_interim: Førebels svar skrive
     return_documentation: Dokumentasjonen må rettast
     remind: Varsel om avslutting skrive
+    receive: Saka har fått saksnummer
     remind_of_documentation: Påminning skriven
     remind_of_duty: Påminning skriven
     warn_of_lapse: Varsel om bortfall skrive
@@ -83,6 +84,9 @@ reason:
   has_firm: Saka høyrer til eit føretak.
 timeline:
   attach_firm: Eit føretak er knytt til saka
+  cancel_appeal: Klaga var registrert ved ein feil
+  notify_of_appeal: Varsel om klaga skrive
+  notify_of_withdrawn_appeal: Varsel om trekt klage skrive
   cancel_registration: Registreringa er annullert
   correct_registration: Registreringa er retta
   link_appeal: Klaga er knytt til vedtaket

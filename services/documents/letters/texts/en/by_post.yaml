@@ -41,3 +41,12 @@ by_post:
     send_on_appeal: We have not changed the decision, and have forwarded the appeal to the appeal body, which will decide it.
     overturn_decision: The appeal has succeeded. The decision no longer applies, and the case is being handled again.
     uphold_decision: The appeal body has decided the appeal, and the decision remains in force.
+    notify_of_appeal: Another party has appealed the decision in this case. The decision applies until the appeal is settled, but it may be changed. Contact us if you want a copy of the appeal or wish to comment.
+    notify_of_withdrawn_appeal: The other party has withdrawn the appeal, and the decision remains in force.
+    cancel_appeal: An appeal was registered on this case by mistake. You can disregard it, and the decision remains in force.
+  other_party:
+    admit_appeal: The other party's appeal came after the deadline, but we will consider it (Public Administration Act section 31).
+    reject_appeal: "We have rejected the other party's appeal, and the decision remains in force. The appellant can appeal the rejection. The reason for the rejection is:"
+    send_on_appeal: We have not changed the decision, and have sent the other party's appeal to the appeal body, which will decide it.
+    overturn_decision: The other party's appeal has succeeded. The decision no longer applies, and the case will be handled again. Wait with the work until you get a new decision.
+    uphold_decision: The appeal body has decided the other party's appeal, and the decision remains in force.

@@ -51,6 +51,9 @@ record:
     lapse: The permit has lapsed
     appeal: Appeal against the decision
     withdraw_appeal: The appeal is withdrawn
+    notify_of_appeal: Notice of an appeal
+    notify_of_withdrawn_appeal: Notice that the appeal is withdrawn
+    cancel_appeal: The appeal was registered by mistake
     admit_appeal: The appeal is admitted
     reject_appeal: The appeal is dismissed
     send_on_appeal: The appeal is sent to the appeal body

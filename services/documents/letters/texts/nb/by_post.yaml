@@ -41,3 +41,13 @@ by_post:
     send_on_appeal: Vi har ikke endret vedtaket, og har sendt klagen til klageinstansen, som avgjør den.
     overturn_decision: Klagen har ført fram. Vedtaket gjelder ikke lenger, og saken behandles på nytt.
     uphold_decision: Klageinstansen har avgjort klagen, og vedtaket står ved lag.
+    notify_of_appeal: En annen part har klaget på vedtaket i saken. Vedtaket gjelder til klagen er avgjort, men kan bli endret. Ta kontakt hvis dere vil ha en kopi av klagen eller uttale dere.
+    notify_of_withdrawn_appeal: Klagen fra den andre parten er trukket, og vedtaket står ved lag.
+    cancel_appeal: En klage ble registrert på denne saken ved en feil. Dere kan se bort fra den, og vedtaket står ved lag.
+  # The same, to the holder of a decision that another party has appealed.
+  other_party:
+    admit_appeal: Klagen fra den andre parten kom etter fristen, men vi behandler den likevel (forvaltningsloven § 31).
+    reject_appeal: "Vi har avvist klagen fra den andre parten, og vedtaket står ved lag. Klageren kan klage på avvisningen. Grunnen til avvisningen er:"
+    send_on_appeal: Vi har ikke endret vedtaket, og har sendt klagen fra den andre parten til klageinstansen, som avgjør den.
+    overturn_decision: Klagen fra den andre parten har ført fram. Vedtaket gjelder ikke lenger, og saken behandles på nytt. Vent med arbeidet til dere får et nytt vedtak.
+    uphold_decision: Klageinstansen har avgjort klagen fra den andre parten, og vedtaket står ved lag.

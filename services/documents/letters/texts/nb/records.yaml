@@ -51,6 +51,9 @@ record:
     lapse: Tillatelsen har falt bort
     appeal: Klage på vedtak
     withdraw_appeal: Klagen er trukket
+    notify_of_appeal: Varsel om klage
+    notify_of_withdrawn_appeal: Varsel om at klagen er trukket
+    cancel_appeal: Klagen var registrert ved en feil
     admit_appeal: Klagen tas til behandling
     reject_appeal: Klagen er avvist
     send_on_appeal: Klagen er sendt til klageinstansen

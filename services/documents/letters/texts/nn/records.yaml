@@ -51,6 +51,9 @@ record:
     lapse: Løyvet har falle bort
     appeal: Klage på vedtak
     withdraw_appeal: Klaga er trekt
+    notify_of_appeal: Varsel om klage
+    notify_of_withdrawn_appeal: Varsel om at klaga er trekt
+    cancel_appeal: Klaga var registrert ved ein feil
     admit_appeal: Klaga blir teken til behandling
     reject_appeal: Klaga er avvist
     send_on_appeal: Klaga er send til klageinstansen

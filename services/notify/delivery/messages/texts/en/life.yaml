@@ -3,6 +3,7 @@ expected:
 appeal_late: The appeal was received after the deadline. A manager will decide whether it can still be considered.
 other_party: Another party
 appeal_step:
+  cancelled: "it was registered on this case by mistake, and the decision remains in force."
   admitted: it will be considered even though it was late.
   rejected: "it has been rejected."
   withdrawn: "it has been withdrawn."

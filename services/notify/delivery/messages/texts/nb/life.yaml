@@ -3,6 +3,7 @@ expected:
 appeal_late: "Klagen kom etter at klagefristen var ute. En leder avgjør om den likevel blir behandlet."
 other_party: En annen part
 appeal_step:
+  cancelled: "den ble registrert på denne saken ved en feil, og vedtaket står ved lag."
   admitted: "den blir behandlet selv om den kom for sent."
   rejected: "den er avvist."
   withdrawn: "den er trukket."

@@ -3,6 +3,7 @@ expected:
 appeal_late: "Klaga kom etter at klagefristen var ute. Ein leiar avgjer om ho likevel blir handsama."
 other_party: Ein annan part
 appeal_step:
+  cancelled: "ho vart registrert på denne saka ved ein feil, og vedtaket står ved lag."
   admitted: "ho blir handsama sjølv om ho kom for seint."
   rejected: "ho er avvist."
   withdrawn: "ho er trekt."

@@ -215,7 +215,7 @@ def statuses_and_deadlines_agree(twins):
 
     portal, paper = twins.cases
     assert [portal.status, paper.status] == [twins.status] * 2, "status"
-    assert state(paper) == state(portal)
+    assert state(paper) == state(portal), (state(paper), state(portal))
 
 
 def fees_agree(twins):
@@ -239,7 +239,7 @@ def journals_agree(twins):
         ]
         for entries in twins.journals
     )
-    assert paper == portal
+    assert paper == portal, (paper, portal)
 
 
 def publication_waits_for_the_delay(twins):

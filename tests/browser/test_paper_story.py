@@ -75,6 +75,15 @@ def test_a_paper_application_is_refused_appealed_and_decided_anew(new_client, in
     case = urlsplit(page.url).path
     expect(page.locator("main")).to_contain_text("Eksempelveien 14")
 
+    page.get_by_role("link", name="Rett navn, adresse eller svar").click()
+    page.wait_for_url("**/rett-opplysninger")
+    look(page, "paper-correction")
+    with page.expect_navigation():
+        page.fill("[name=name]", "Pia Eiersen")
+        page.fill("[name=reason]", "Skrivefeil")
+        page.press("[name=reason]", "Enter")
+    expect(page.locator("main")).to_contain_text("Pia Eiersen")
+
     caseworker.press("Ta saken")
     notice.request_two_items(caseworker)
     expect(page.locator("#status")).to_contain_text("Søkeren må svare")

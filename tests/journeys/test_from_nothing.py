@@ -64,6 +64,12 @@ def test_a_new_utility_is_reached_without_a_restart_and_decides_its_first_case(
         assert missing(administrator) >= {"privacy", "accessibility", "archive"}
 
         set_up_the_rest(administrator)
+        letterhead = {
+            "postal_address": "Postboks 1\n9000 Nordvik",
+            "phone": "55500097",
+            "email": "post@nordvik.example",
+        }
+        administrator.request_json("PATCH", "/operator/utility", json={"letterhead": letterhead})
         for person, roles in (
             (CASEWORKER, ["caseworker", "firm_registrar"]),
             (APPROVER, ["approver", "administrator", "duty_officer"]),

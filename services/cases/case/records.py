@@ -104,7 +104,12 @@ def of_message(message: CaseMessage) -> CaseRecord:
     )
 
 
-def of_step(step: CaseHistory, text: str = "", rows: Sequence[Row] = ()) -> CaseRecord:
+def of_step(
+    step: CaseHistory,
+    text: str = "",
+    rows: Sequence[Row] = (),
+    subject: RecordSubject | None = None,
+) -> CaseRecord:
     """Return a history entry of `RECORDED_ACTIONS`, with details that the entry does not store."""
     facts = step.facts
     if not rows and "label" in facts:
@@ -116,7 +121,7 @@ def of_step(step: CaseHistory, text: str = "", rows: Sequence[Row] = ()) -> Case
         rows = [*rows, (COMPLETED_ON, {each: show_date(day, each) for each in LANGUAGES})]
     return CaseRecord(
         source=f"step:{step.sequence}",
-        subject=cast(RecordSubject, step.action),
+        subject=subject or cast(RecordSubject, step.action),
         incoming=step.is_applicants or step.by_audience == "public",
         at=step.at,
         received_on=facts.get("received_on"),

@@ -84,7 +84,12 @@ class VisibleCase(GuardedCase):
         appealed = self.find_appealed_case()
         if appealed and appealed.appeal:
             return shown_to(self.actor, appealed.withheld, appealed.appeal)
-        return self.row.appeal
+        appeal = self.row.appeal
+        if appeal and appeal.registered_for == "other_party" and self.by_firm:
+            # The letter to the appeal body is an entry of the other party's case.
+            reason = "" if appeal.prepared_at and not appeal.settled_at else appeal.reason
+            return appeal.model_copy(update={"letter": "", "reason": reason})
+        return appeal
 
     def ensure_own_draft(self, action: str) -> None:
         """Require the actor's own draft.

@@ -12,6 +12,7 @@ from services.cases.contract.events.waiting import (
 from services.cases.domain.deadlines import local_day
 from services.cases.store import (
     absences,
+    clocks,
     due,
 )
 from services.chassis.db.work import Work
@@ -46,10 +47,11 @@ def give_interim_answers(work: Work) -> int:
         case.apply("answer_interim")
         row.interim_due_at = None
         is_ahead = row.deemed_at and row.expected_by and work.now < row.deemed_at < row.expected_by
+        is_extended = is_ahead and clocks.list_extensions(work.session, row)
         case.emit(
             InterimAnswerGiven,
             received_at=row.received_at,
-            expected_by=row.deemed_at if is_ahead else row.expected_by,
+            expected_by=row.deemed_at if is_ahead and not is_extended else row.expected_by,
             given_at=work.now,
         )
     return len(rows)

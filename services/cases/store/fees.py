@@ -84,8 +84,19 @@ def _load(session: Session, utility: str, at: datetime) -> dict[str, dict[str, F
 
 
 def _municipality(session: Session, case: Case) -> str:
+    """Return the municipality of the first property or, without one, of the case referred to."""
     with session.no_autoflush:
-        properties = case_types.get(session, case.type, case.type_version).properties(case.form)
+        case_type = case_types.get(session, case.type, case.type_version)
+        if properties := case_type.properties(case.form):
+            return properties[0].kommunenr
+        number = case.form.get(case_type.case_field) if case.submitted_at else None
+        named = select(Case).where(Case.utility == case.utility, Case.number == number)
+        followed = session.scalar(named) if number else None
+        if followed is None:
+            return ""
+        properties = case_types.get(session, followed.type, followed.type_version).properties(
+            followed.form
+        )
     return properties[0].kommunenr if properties else ""
 
 

@@ -200,7 +200,7 @@ def repair_order(content: RepairOrderContent, texts: BoundTexts) -> list[Block]:
 def _appeal(content: DecisionContent | RepairOrderContent, texts: BoundTexts) -> list[str]:
     limit = texts("decision.appeal_limit", weeks=content.appeal_weeks or APPEAL_WEEKS_BY_LAW)
     if content.addressee and not content.appeal_anew:
-        limit = texts("decision.appeal_stands", deadline="")
+        limit = f"{limit} {texts('decision.appeal_stands', deadline='')}"
     elif content.appeal_until and not content.addressee:  # a person's depends on the post
         deadline = show_deadline(content.appeal_until, texts.language)
         until = texts("decision.appeal_until", deadline=deadline)

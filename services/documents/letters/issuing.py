@@ -92,6 +92,7 @@ def enter(
         media_type="application/pdf",
         remind_at=work.now + REMIND_AFTER if is_awaited else None,
         by_post=letter.sheet["by_post"],
+        private_party=letter.names_person,
     )
     if letter.replaces:
         letters.replace_newest(work.session, case_id, letter.kind, document_id)

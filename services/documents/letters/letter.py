@@ -60,6 +60,8 @@ class Letter:
     """
     replaces: bool = False
     """Whether this letter supersedes the case's latest letter of the same kind."""
+    names_person: bool = False
+    """Whether the case is a person's. The letter names them, even if it goes to the appeal body."""
 
     @cached_property
     def pdf(self) -> bytes:
@@ -103,8 +105,15 @@ def compose(
         "of": texts("common.of"),
     }
     name = f"{_name(content, texts)} {content.number}".rstrip()
+    is_persons = content.addressee is not None
     return Letter(
-        content.kind, content.document_kind, title, f"{name}.pdf", sheet, content.replaces
+        content.kind,
+        content.document_kind,
+        title,
+        f"{name}.pdf",
+        sheet,
+        content.replaces,
+        is_persons,
     )
 
 

@@ -38,7 +38,7 @@ VALUES (
     %(id)s, %(utility)s, %(case_id)s, 'U', %(filename)s, %(title)s, %(dated_on)s, %(kind)s,
     %(letter)s, '', %(sender)s, %(at)s, %(at)s, (SELECT number FROM journal), 'accepted',
     %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0, %(remind_at)s,
-    %(by_post)s, CASE WHEN %(by_post)s THEN 'waiting' END)
+    %(private_party)s, CASE WHEN %(by_post)s THEN 'waiting' END)
 RETURNING journal_number
 """
 

@@ -6,8 +6,9 @@ import pypdfium2
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.deficiencies import RequestInformation
-from services.cases.contract.operations.endings import CloseCase
+from services.cases.contract.operations.endings import CloseCase, ExtendCase
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.staff_cases import CorrectRegistration
 from services.chassis.norway import end_of_day
@@ -82,6 +83,26 @@ def test_the_time_to_reply_runs_from_the_posting(life):
     others.wait(15, "remind_of_letters")
     [reminder] = others.unposted()
     assert "Fristen for å svare på mangelbrevet gikk ut" in life.town.read(reminder)
+
+
+def test_a_decision_that_is_corrected_before_it_is_posted_states_the_appeal_period(life):
+    case = life.others.decide(life.others.register("SAN"))
+    correction = CorrectDecision(case_id=case.case_id, text="Vurdert nøye", reason="Skrivefeil")
+    life.others.call(correction, "approver")
+
+    _receipt, decision = life.others.unposted()
+    assert "Klagefristen er 3 uker" in life.town.read(decision)
+
+
+def test_an_extension_replaces_the_interim_answer(life):
+    case = life.others.register("UTSL", ago=38)
+    life.others.call(ExtendCase(case_id=case.case_id, until=days(20), reason="Befaring", sure=True))
+    life.others.wait(0, "give_interim_answers")
+
+    assert [x.letter or x.title for x in life.others.unposted()] == [
+        "receipt",
+        "Lengre saksbehandlingstid",
+    ]
 
 
 def test_a_letter_that_is_not_needed_starts_no_period(life):

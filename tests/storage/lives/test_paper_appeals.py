@@ -8,18 +8,22 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.appeals import (
     AppealDecision,
     OverturnDecision,
+    PrepareAppeal,
     RejectAppeal,
     WithdrawAppeal,
 )
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import ReopenCase
+from services.cases.contract.operations.fees import AddPrice, GetInvoiceBasis
 from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.staff_cases import (
     CancelRegistration,
     LinkAppeal,
     ListUnlinkedAppeals,
 )
 from tests.storage.lives.model import PRIVATE
+from tests.storage.lives.other_cases import days
 
 
 def appeal(others, case, ago=0):
@@ -134,6 +138,37 @@ def test_an_appeal_on_the_wrong_case_is_cancelled_and_not_withdrawn(life):
     assert "registrert ved en feil" in page
     assert "trukket" not in page.lower()
     assert "Feil sak" not in page
+
+
+def test_a_firm_reads_nothing_of_another_appeal_case_but_is_told_how_to_appeal_too(life):
+    life.approve()
+    on = {"case_id": appeal(life.others, life.case).case_id}
+    life.others.call(AssignCase(**on))
+    life.others.call(PrepareAppeal(**on, letter="Hemmelig brev", reason="Hemmelig vurdering"))
+
+    assert "Hemmelig" not in str(life.call("a", GetCase(**life.on)))
+    assert "Hemmelig vurdering" in life.town.shown(f"/saker/{on['case_id']}")
+    assert "Vil dere også klage" in life.town.shown(f"/saker/{life.case.case_id}", "a")
+
+
+def test_the_link_for_other_parties_excludes_the_owner_who_got_the_order(life):
+    case = life.others.give_notice()
+    life.others.order_repair(case.case_id)
+
+    assert f"Klage fra en annen enn Pia {PRIVATE}" in life.town.shown(f"/saker/{case.case_id}")
+
+
+def test_an_appeal_has_the_price_of_the_decided_cases_municipality(life):
+    price = {"item": "case:KLAGE", "vat_percent": 0, "applies_from": days(0)}
+    life.call("staff", AddPrice(**price, amount_ore=10_000))
+    life.call("staff", AddPrice(**price, amount_ore=5_000, kommunenr="4601"))
+    life.approve()
+    overturn(life.others, appeal(life.others, life.case))
+
+    lines = life.call("staff", GetInvoiceBasis(since=days(0), until=days(0))).items
+    assert [(x.total_ore, x.kommunenr) for x in lines if x.item == "case:KLAGE"] == [
+        (5_000, "4601")
+    ]
 
 
 @pytest.mark.parametrize(("has_won", "status"), [(False, "appealed"), (True, "in_progress")])

@@ -7,6 +7,13 @@ import re
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.appeals import (
+    AppealDecision,
+    PrepareAppeal,
+    SendOnAppeal,
+    UpholdDecision,
+)
+from services.cases.contract.operations.completion import DeliverItem
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import ReportStart
@@ -93,6 +100,22 @@ def test_a_firm_never_learns_who_a_shielded_applicant_is(life, shields_first):
     shown = [town.call("b", GetCase(case_id=case.case_id)), entries, *map(town.read, entries)]
     shown.append(town.shown(f"/saker/{case.case_id}", "b"))
     assert not re.search(f"{PRIVATE}|Postboks 7|Hvor går ledningen|Vurdert", str(shown))
+
+
+def test_a_shielded_persons_appeal_and_documentation_are_withheld_too(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    on = {"case_id": case.case_id}
+    others.receive(DeliverItem, case, item=case.checklist.items[0].item, text="Hemmelig grøft")
+    others.receive(AppealDecision, case, text="Hemmelig klage")
+    others.call(PrepareAppeal(**on, letter="Sendes videre", reason="Vi står fast"))
+    others.call(ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD))
+    others.call(SendOnAppeal(**on))
+    others.call(UpholdDecision(**on, reason="Stadfestet"))
+    others.call(TransferCase(**on, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+
+    shown = [life.call("b", GetCase(**on)), *map(life.town.read, others.entries(case, "b"))]
+    assert re.findall(f"{PRIVATE}|Hemmelig \\w+", str(shown)) == []
 
 
 def test_the_public_journal_names_no_person_however_the_name_is_spelt(life):

@@ -156,8 +156,12 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     if item.kind == SURVEY_KIND:
         surveys.refresh_comparison(case)
     looked_at = item.status in {"returned", "approved"}
+    record = None
+    if case.registered and request.text:  # a letter's text is an entry, which can be shielded
+        record = records.of_step(case.last_step, request.text, subject="supplement")
     case.emit(
         ItemDelivered,
+        record=record,
         item=item.item,
         document_ids=request.document_ids,
         replaced=replaced,

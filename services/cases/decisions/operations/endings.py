@@ -180,5 +180,7 @@ def extend_case(request: ExtendCase, work: Work) -> CaseView:
     ends = clocks.extend(work, case.row, rule, request)
     if ends is None:
         raise BadExtension(errors=[FieldError(field="until", code="date_not_later")])
+    if case.row.applicant.is_person:  # the extension is a letter with a date and a reason
+        case.row.interim_due_at = None
     case.emit(CaseExtended, expected_by=ends, reason=request.reason)
     return case.view()

@@ -16,7 +16,7 @@ field:
   case_unknown: We cannot find the case. Check the case number.
   case_not_open: The case is closed or has not been submitted.
   case_not_approved: The case is not approved.
-  case_not_decided: No decision has been made on the case.
+  case_not_decided: No decision has been made on the case, or it has already been appealed. Send a further appeal as a message in that case.
 catalogue:
   closes: "Open {day}"
   utility_opens: "The portal opens for new cases on {day}"

@@ -16,7 +16,7 @@ field:
   case_unknown: Vi finner ikke saken. Sjekk saksnummeret.
   case_not_open: Saken er avsluttet, eller ikke sendt inn.
   case_not_approved: Saken er ikke godkjent.
-  case_not_decided: Det er ikke gjort vedtak i saken.
+  case_not_decided: Det er ikke gjort vedtak i saken, eller vedtaket er allerede påklaget. En klage til sendes som melding i den saken.
 catalogue:
   closes: "Åpen {day}"
   utility_opens: "Portalen åpner for nye saker {day}"

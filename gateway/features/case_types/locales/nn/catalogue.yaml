@@ -16,7 +16,7 @@ field:
   case_unknown: Vi finn ikkje saka. Sjekk saksnummeret.
   case_not_open: Saka er avslutta, eller ikkje send inn.
   case_not_approved: Saka er ikkje godkjend.
-  case_not_decided: Det er ikkje gjort vedtak i saka.
+  case_not_decided: Det er ikkje gjort vedtak i saka, eller vedtaket er alt påklaga. Ei klage til sender du som melding i den saka.
 catalogue:
   closes: "Open {day}"
   utility_opens: "Portalen opnar for nye saker {day}"

@@ -36,6 +36,10 @@ from_applicant:
   registered: Received {day}. Registered by {name}.
   registered_by: registered by {name}
   by_other_party: From a party other than the applicant.
+  appeal_too: If you also wish to appeal, write the appeal under Messages before the deadline. We then handle the appeals together.
+  more_appeals: If more appeals arrive, add them as documents and handle them together.
+  other_than: Appeal from someone other than {name}
+  own_appeal: If the recipient of the decision or order appeals, register the appeal from that case and not here.
 posting:
   title: Letters to post
   lead: The portal does not send letters to private persons. Print them, send them, and mark them as sent.

@@ -36,6 +36,10 @@ from_applicant:
   registered: Mottatt {day}. Registrert av {name}.
   registered_by: registrert av {name}
   by_other_party: Fra en annen part enn søkeren.
+  appeal_too: Vil dere også klage, skriver dere klagen under Meldinger innen klagefristen. Da behandler vi klagene sammen.
+  more_appeals: Kommer det flere klager, legger du dem til som dokumenter og behandler dem sammen.
+  other_than: Klage fra en annen enn {name}
+  own_appeal: Klager den som fikk vedtaket eller pålegget, registrerer du klagen fra den saken, ikke her.
 posting:
   title: Brev som skal sendes
   lead: Portalen sender ikke brev til privatpersoner. Skriv dem ut, send dem, og merk dem som sendt.

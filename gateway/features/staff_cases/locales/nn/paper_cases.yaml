@@ -36,6 +36,10 @@ from_applicant:
   registered: Motteke {day}. Registrert av {name}.
   registered_by: registrert av {name}
   by_other_party: Frå ein annan part enn søkjaren.
+  appeal_too: Vil de også klage, skriv de klaga under Meldingar innan klagefristen. Då behandlar vi klagene saman.
+  more_appeals: Kjem det fleire klager, legg du dei til som dokument og behandlar dei saman.
+  other_than: Klage frå ein annan enn {name}
+  own_appeal: Klagar den som fekk vedtaket eller pålegget, registrerer du klaga frå den saka, ikkje her.
 posting:
   title: Brev som skal sendast
   lead: Portalen sender ikkje brev til privatpersonar. Skriv dei ut, send dei, og merk dei som sende.

@@ -7,7 +7,7 @@ by_post:
     how: Reply by post or e-mail, and give the case number. If you need more time, tell us before the deadline.
     marked: See page {page} of the document.
   decision:
-    appeal_stands: The deadline for an appeal is the same as for the first letter about the decision.
+    appeal_stands: If you have received an earlier letter about this decision, the period runs from that letter.
     appeal_how: Send us the appeal in writing, by post or e-mail. Say which decision you appeal, what you want changed, and why (section 32 of the Public Administration Act).
   acceptance:
     next: Tell us which firm will do the work, unless it is already done.

@@ -7,7 +7,7 @@ by_post:
     how: Send svaret i posten eller på e-post, og oppgi saksnummeret. Trenger dere lengre tid, må dere si fra før fristen.
     marked: Se side {page} av dokumentet.
   decision:
-    appeal_stands: Klagefristen er den samme som for det første brevet om vedtaket.
+    appeal_stands: Har dere fått et tidligere brev om dette vedtaket, regnes fristen fra det brevet.
     appeal_how: Klagen skal være skriftlig og sendes til oss i posten eller på e-post. Skriv hvilket vedtak dere klager på, hva dere ønsker endret, og hvorfor (forvaltningsloven § 32).
   acceptance:
     next: Si fra til oss hvilket foretak som gjør arbeidet, hvis det ikke alt er gjort.

@@ -7,7 +7,7 @@ by_post:
     how: Send svaret i posten eller på e-post, og oppgi saksnummeret. Treng de lengre tid, må de seie frå før fristen.
     marked: Sjå side {page} av dokumentet.
   decision:
-    appeal_stands: Klagefristen er den same som for det første brevet om vedtaket.
+    appeal_stands: Har de fått eit tidlegare brev om dette vedtaket, blir fristen rekna frå det brevet.
     appeal_how: Klaga skal vere skriftleg og sendast til oss i posten eller på e-post. Skriv kva vedtak de klagar på, kva de ønskjer endra, og kvifor (forvaltningslova § 32).
   acceptance:
     next: Sei frå til oss kva føretak som gjer arbeidet, om det ikkje alt er gjort.

@@ -189,8 +189,9 @@ def cancel_on_appealed_case(case: LockedCase) -> None:
 def contests(appeal: Case, decided: GuardedCase) -> bool:
     """Return whether the case's present decision can be appealed, and is older than the appeal."""
     decided_at = decided.row.decided_at
-    is_older = decided_at is not None and local_day(decided_at) <= local_day(appeal.begun_at)
-    return is_older and decided.can_be_appealed
+    if decided_at is None or decided_at > max(appeal.created_at, appeal.begun_at):
+        return False
+    return local_day(decided_at) <= local_day(appeal.begun_at) and decided.can_be_appealed
 
 
 def resume_on_appealed_case(case: LockedCase) -> None:

@@ -9,7 +9,7 @@ from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.types.decisions import DeemedGrant
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.store import clocks
+from services.cases.store import clocks, letters
 from services.chassis.norway import end_of_day
 
 PERIOD = timedelta(weeks=6)
@@ -28,6 +28,8 @@ def find(case: GuardedCase) -> DeemedGrant | None:
     since = row.complete_at
     if since is None and row.status == "supplemented":  # staff have not yet read the reply
         since = clocks.running_since(session, row)
+    elif since is None and (letter := letters.find_open(session, row.id)) and letter.unposted:
+        since = clocks.complete_before_wait(session, row)
     if since is None or not rule.applies_to(row.form):
         return None
     at = end_of_day(local_day(since) + PERIOD)

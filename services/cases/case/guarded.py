@@ -75,6 +75,7 @@ class GuardedCase:
             stored,
             status=row.status,
             on_behalf=self.registered is not None,
+            has_earlier_decision=bool(row.earlier_decisions),
             is_persons=row.applicant.is_person,
             proposed_by=proposed_by.person_id if proposed_by else None,
             may_decide_alone=is_own and self.may_be_decided_alone,

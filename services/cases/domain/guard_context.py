@@ -35,6 +35,7 @@ class GuardContext:
     status: Status
     on_behalf: bool = False
     """Whether the actor is staff who register one of the applicant's actions."""
+    has_earlier_decision: bool = False
     is_persons: bool = False
     """Whether the applicant is a person."""
     professions: frozenset[str] = frozenset()

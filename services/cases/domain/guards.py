@@ -82,6 +82,12 @@ def _is_persons(context: GuardContext) -> Refusal | None:
     return ActionNotOpen(action="cancel_registration", status=context.status, reason="has_firm")
 
 
+def _never_decided(context: GuardContext) -> Refusal | None:
+    if not context.has_earlier_decision:
+        return None
+    return ActionNotOpen(action="cancel_registration", status=context.status, reason="was_decided")
+
+
 def _profession_allowed(context: GuardContext) -> Refusal | None:
     if context.actor.professions.isdisjoint(context.professions):
         return NotForYourProfession(professions=sorted(context.professions))
@@ -283,6 +289,7 @@ GUARDS: dict[str, Guard] = {
     "is_approver": _role("approver"),
     "handles_cases": _HANDLES_CASES,
     "is_persons": Guard("has_firm", _is_persons),
+    "never_decided": Guard("was_decided", _never_decided),
     "checks_documentation": _role("caseworker", "approver", "zone_operator"),
     "firm_approved": Guard("firm_not_approved", _firm_approved),
     "profession_allowed": Guard("profession_not_allowed", _profession_allowed),

@@ -97,8 +97,13 @@ def undo_reset(session: Session, case: Case) -> None:
     intervals = _intervals(session, case)
     if intervals:
         intervals[-1].resets = False
-        starts = [intervals[0].since, *(x.until for x in intervals if x.resets and x.until)]
-        case.complete_at = case.complete_at or starts[-1]
+        case.complete_at = case.complete_at or complete_before_wait(session, case)
+
+
+def complete_before_wait(session: Session, case: Case) -> datetime | None:
+    """Return from when the case counted as complete before the current wait for the applicant."""
+    ends = [each.until for each in _intervals(session, case) if each.resets and each.until]
+    return ends[-1] if ends else case.received_at
 
 
 def move_pause(session: Session, case: Case, at: datetime) -> None:

@@ -32,7 +32,15 @@ WHERE utility = %(utility)s AND applies_at <= %(at)s
         WHERE utility = %(utility)s AND (modules_off ? 'fees' OR fees_since > %(at)s))
 ORDER BY item, kommunenr, applies_at DESC
 """
-_CLERICAL = ("create", "register", "correct_registration", "post_letter", "unpost_letter")
+_CLERICAL = (
+    "create",
+    "register",
+    "link_appeal",
+    "refer",
+    "correct_registration",
+    "post_letter",
+    "unpost_letter",
+)
 """What staff do for a person that the portal does for a firm. It does not count as handling."""
 _LINES = """
 SELECT case_id, firm_orgnr, amount_ore, vat_percent FROM fee_line WHERE case_id = ANY(%(ids)s)

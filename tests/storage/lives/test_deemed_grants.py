@@ -98,9 +98,11 @@ def test_the_oil_application_asks_what_makes_it_complete(life):
     assert {"requirements", "affected_interests", "neighbours_notified_on"} <= names
 
 
-@pytest.mark.parametrize(("ago", "while_asked"), [(30, None), (50, -8)])
-def test_a_major_deficiency_neither_undoes_a_passed_day_nor_counts_once_withdrawn(
-    life, ago, while_asked
+@pytest.mark.parametrize(
+    ("ago", "posted_after", "has_passed"), [(30, 0, False), (30, 13, True), (50, 0, True)]
+)
+def test_a_major_deficiency_counts_only_if_it_is_sent_in_time_and_not_withdrawn(
+    life, ago, posted_after, has_passed
 ):
     others = life.others
     case = others.register("UTSL", ago=ago)
@@ -108,7 +110,10 @@ def test_a_major_deficiency_neither_undoes_a_passed_day_nor_counts_once_withdraw
     others.call(AssignCase(**on))
     asked = others.call(RequestInformation(**on, missing=[{"text": "Kart"}], severity="major"))
 
-    assert asked.deemed_at == (while_asked and end_of_day(days(while_asked)))
+    assert asked.deemed_at == case.deemed_at
+    others.wait(posted_after)
+    others.post()
+    assert others.reload(case).deemed_at == (case.deemed_at if has_passed else None)
     assert others.call(WithdrawLetter(**on, reason="Sendt i feil sak")).deemed_at == case.deemed_at
 
 

@@ -10,6 +10,7 @@ from services.cases.contract.operations.appeals import (
     OverturnDecision,
     PrepareAppeal,
     RejectAppeal,
+    UpholdDecision,
     WithdrawAppeal,
 )
 from services.cases.contract.operations.drafts import WithdrawCase
@@ -169,6 +170,38 @@ def test_an_appeal_has_the_price_of_the_decided_cases_municipality(life):
     assert [(x.total_ore, x.kommunenr) for x in lines if x.item == "case:KLAGE"] == [
         (5_000, "4601")
     ]
+
+
+def test_an_appeal_that_is_withdrawn_before_its_handling_is_free(life):
+    life.call(
+        "staff", AddPrice(item="case:KLAGE", amount_ore=100, vat_percent=0, applies_from=days(0))
+    )
+    life.approve()
+    life.others.receive(WithdrawCase, appeal(life.others, life.case))
+
+    lines = life.call("staff", GetInvoiceBasis(since=days(0), until=days(0))).items
+    assert [x.item for x in lines] == ["case:SAN"]
+
+
+def test_a_settled_appeal_is_not_shown_as_lying_with_the_appeal_body(life):
+    life.approve()
+    life.appeal()
+    life.forward_appeal()
+    life.settle_appeal(UpholdDecision)
+
+    assert "Ligger hos klageinstansen" not in life.town.shown(f"/saker/{life.case.case_id}")
+
+
+def test_after_a_successful_appeal_the_case_is_not_cancelled_nor_its_new_decision_appealed(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    won = overturn(others, appeal(others, case))
+    with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
+        others.call(CancelRegistration(case_id=case.case_id, reason="Dobbelt"))
+    others.decide(others.reload(case), "refused")
+
+    with pytest.raises(RemoteRefusal, match="NothingToAppeal"):
+        others.call(ReopenCase(case_id=won.case_id, reason="Feil"), "approver")
 
 
 @pytest.mark.parametrize(("has_won", "status"), [(False, "appealed"), (True, "in_progress")])

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from html import unescape
-from uuid import uuid4
 
 import httpx
 
@@ -39,6 +38,7 @@ from services.identity.people.actors import signer
 from tests.journeys.visitor import PASSWORD
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.lives.model import FIRM_OF, FIRMS, Model
+from tests.support import seeded
 from tests.support.inputs.pdf import pdf_tall_report
 from tests.support.markers import text_of
 
@@ -99,7 +99,7 @@ class Town:
         """Send a form as staff, with the background work after each call that it makes."""
         origin, secret = gateway_settings().operator_url, self._secret("staff")
         headers = {"Cookie": f"__Host-session={secret}", "Origin": origin}
-        data = {"csrf": csrf_token(secret), "key": uuid4().hex, **fields}
+        data = {"csrf": csrf_token(secret), "key": seeded.identifier(), **fields}
 
         def after_call(service):
             self.portal.deliver(service)

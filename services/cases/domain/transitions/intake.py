@@ -87,7 +87,7 @@ def cancel_registration(*sources: Status) -> Transition:
         "withdrawn",
         "staff",
         "CaseWithdrawn",
-        guards=("handles_cases", "is_persons"),
+        guards=("handles_cases", "is_persons", "never_decided"),
         clock="stop",
         optional=True,
         internal=True,

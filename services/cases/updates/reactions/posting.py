@@ -60,13 +60,22 @@ def _count_reply_period(case: LockedCase, event: LetterPosted) -> None:
     written_on = local_day(event.written_at)
     delay = ((event.sent_on or written_on) - written_on).days
     letter.unposted = event.sent_on is None
+    is_first = local_day(letter.sent_at) == written_on  # not a later addition
+    if (
+        is_first
+        and event.sent_on
+        and row.deemed_at
+        and row.deemed_at <= start_of_day(event.sent_on)
+    ):
+        # The letter came too late to restart the six weeks.
+        row.complete_at = row.complete_at or clocks.complete_before_wait(session, row)
     if delay == letter.posting_delay:
         return
     last_day = local_day(letter.asked_due_at) + timedelta(days=delay - letter.posting_delay - 1)
     letter.asked_due_at, letter.posting_delay = end_of_day(last_day), delay
     due_at = end_of_day(push_to_working_day(last_day))
     row.due_at = letter.due_at = freezes.move_out_of_freezes(session, row.utility, due_at)
-    if local_day(letter.sent_at) == written_on:  # not a later addition
+    if is_first:
         clocks.move_pause(session, row, start_of_day(event.sent_on or written_on))
 
 

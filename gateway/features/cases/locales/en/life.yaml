@@ -120,6 +120,7 @@ appeals:
     sent_on: With the appeal body
     withdrawn: Withdrawn
   settled: Concluded {day}
+  is_settled: Settled
   earlier: Earlier decisions
   text: What are you appealing against, and what do you want changed?
   text_help: Explain why you think the decision is wrong.

@@ -120,6 +120,7 @@ appeals:
     sent_on: Ligger hos klageinstansen
     withdrawn: Trukket
   settled: Ferdig behandlet {day}
+  is_settled: Ferdig behandlet
   earlier: Tidligere vedtak
   text: Hva klager dere på, og hva vil dere ha endret?
   text_help: Skriv hvorfor dere mener vedtaket er feil.

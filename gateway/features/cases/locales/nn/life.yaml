@@ -120,6 +120,7 @@ appeals:
     sent_on: Ligg hos klageinstansen
     withdrawn: Trekt
   settled: Ferdig handsama {day}
+  is_settled: Ferdig behandla
   earlier: Tidlegare vedtak
   text: Kva klagar de på, og kva vil de ha endra?
   text_help: Skriv kvifor de meiner vedtaket er feil.

@@ -86,6 +86,7 @@ action:
   cancel_registration: Cancel the registration
 reason:
   has_firm: The case belongs to a firm.
+  was_decided: The case has had a decision.
 timeline:
   attach_firm: A firm was attached to the case
   cancel_appeal: The appeal was registered by mistake

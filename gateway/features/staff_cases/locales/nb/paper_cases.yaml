@@ -86,6 +86,7 @@ action:
   cancel_registration: Annuller registreringen
 reason:
   has_firm: Saken tilhører et foretak.
+  was_decided: Det er gjort vedtak i saken tidligere.
 timeline:
   attach_firm: Et foretak er knyttet til saken
   cancel_appeal: Klagen var registrert ved en feil

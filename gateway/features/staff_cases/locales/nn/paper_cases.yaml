@@ -86,6 +86,7 @@ action:
   cancel_registration: Annuller registreringa
 reason:
   has_firm: Saka høyrer til eit føretak.
+  was_decided: Det er gjort vedtak i saka tidlegare.
 timeline:
   attach_firm: Eit føretak er knytt til saka
   cancel_appeal: Klaga var registrert ved ein feil

@@ -33,7 +33,7 @@ def _restore_status(
             guards=guards,
             outcome=status,
             clock="stop",
-            optional=by == "firm",
+            optional=by != "staff",
         )
         for status in statuses
     )

@@ -51,6 +51,7 @@ posting:
     one: One letter has not been sent.
     other: "{count} letters have not been sent."
   go: Print and send
+  tab: Letters
   must_post: The letter must be posted.
   none: No letters here.
   choose_all: Select all

@@ -51,6 +51,7 @@ posting:
     one: Eitt brev er ikkje sendt.
     other: "{count} brev er ikkje sende."
   go: Skriv ut og send
+  tab: Brev
   must_post: Brevet må sendast i posten.
   none: Ingen brev her.
   choose_all: Vel alle

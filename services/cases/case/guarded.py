@@ -177,7 +177,8 @@ class GuardedCase:
     def appeal_body(self) -> Texts | None:
         """The body that hears an appeal. It follows the law, and so the type's newest version."""
         row, work = self.row, self.work
-        newest = case_types.find_newest(work.session, row.utility, row.type, work.now)
+        with work.session.no_autoflush:  # a cache miss must not write a half-changed case
+            newest = case_types.find_newest(work.session, row.utility, row.type, work.now)
         return (newest or self.type).definition.appeal_body
 
     @property

@@ -120,7 +120,8 @@ def test_installing_waits_for_another_apt_process(system, lock, monkeypatch):
 
 def test_the_installation_finishes_after_a_hang_up(system):
     (system / "pause").touch()
-    command = [sys.executable, "-c", "from deploy.local import apt; apt.install(['server'])"]
+    install = "from deploy.local import apt; apt.install(['server'])"
+    command = ["env", "--default-signal=HUP", sys.executable, "-c", install]  # nohup ignores it
     with subprocess.Popen(command, cwd=ROOT, start_new_session=True) as terminal:
         until((system / "configuring").exists)
         os.killpg(terminal.pid, signal.SIGHUP)

@@ -175,7 +175,7 @@ class GuardedCase:
 
     @cached_property
     def appeal_body(self) -> Texts | None:
-        """The body that hears an appeal. It follows the law, and so the type's newest version."""
+        """The appeal body, from the type's newest version, since the law can change it."""
         row, work = self.row, self.work
         with work.session.no_autoflush:  # a cache miss must not write a half-changed case
             newest = case_types.find_newest(work.session, row.utility, row.type, work.now)

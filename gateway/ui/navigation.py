@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
+from gateway.platform.manifests import AdministrationEntry, MenuEntry, manifests
 from gateway.platform.modules import is_served
-from gateway.ui.manifests import AdministrationEntry, MenuEntry, manifests
 from services.chassis.messages import Actor
 
 MAX_IN_BAR = 6

@@ -19,6 +19,7 @@ from jinja2 import (
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
+from gateway.platform.manifests import parts_in
 from gateway.platform.modules import is_served
 from gateway.platform.problem import why_rejected
 from gateway.platform.resources import resource_folders
@@ -108,6 +109,7 @@ def environment(language: Language, *, has_sms: bool) -> Environment:
         icon=icon,
         staff_menu=menu_for,
         uses=_uses,
+        parts_in=parts_in,
         serves=_serves,
         asset=lambda name: assets().url(name),
         now=clock.now,

@@ -4,6 +4,7 @@ line.
 
 from __future__ import annotations
 
+from services.cases.case import plugins
 from services.cases.case_types import startup
 from services.cases.completion import sweeps as completion_sweeps
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
@@ -19,17 +20,24 @@ from services.cases.deficiencies import sweeps as deficiencies_sweeps
 from services.cases.disposal import reactions as disposal
 from services.cases.drafts import sweeps as drafts_sweeps
 from services.cases.feed import sweeps as feed_sweeps
+from services.cases.fees.plugin import Fees
 from services.cases.firm_requests import sweeps as firm_requests_sweeps
 from services.cases.freezes import sweeps as freezes_sweeps
 from services.cases.journal import sweeps as journal_sweeps
 from services.cases.legacy_import import sweeps as legacy_import_sweeps
 from services.cases.map_layers import sweeps as map_layers_sweeps
 from services.cases.messages import sweeps as messages_sweeps
+from services.cases.meters.plugin import Meters
 from services.cases.opinions import sweeps as opinions_sweeps
+from services.cases.owners.plugin import Owners
+from services.cases.repair_orders import sweeps as repair_orders_sweeps
+from services.cases.repair_orders.plugin import RepairOrders
 from services.cases.reports import sweeps as reports_sweeps
 from services.cases.search import sweeps as search_sweeps
-from services.cases.staff_cases import sweeps as staff_cases_sweeps
 from services.cases.store.own_data import RECORDS
+from services.cases.surveys import reactions as surveys
+from services.cases.surveys import sweeps as surveys_sweeps
+from services.cases.surveys.plugin import Surveys
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify, posting, shielding
 from services.chassis import housekeeping
@@ -39,6 +47,8 @@ from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
 from services.chassis.transport.unit_of_work import UnitOfWork
 from services.documents.contract.events import DocumentShielded, ShieldingLifted
+
+plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners())
 
 
 @expose_features(
@@ -63,10 +73,12 @@ from services.documents.contract.events import DocumentShielded, ShieldingLifted
     "orders",
     "parties",
     "properties",
+    "repair_orders",
     "reports",
     "search",
     "sites",
     "standard_texts",
+    "surveys",
     "zones",
 )
 class CasesService:
@@ -96,7 +108,7 @@ class CasesService:
     on_document_shielded = listen(shielding.on_shielding_changed, DocumentShielded)
     on_shielding_lifted = listen(shielding.on_shielding_changed, ShieldingLifted)
     on_text_withheld = listen(shielding.on_text_withheld)
-    on_survey_compared = listen(documents.on_survey_compared)
+    on_survey_compared = listen(surveys.on_survey_compared)
     on_letter_issued = listen(documents.on_letter_issued)
     on_letter_posted = listen(posting.on_letter_posted)
     on_decision_unopened = listen(documents.on_decision_unopened)
@@ -126,13 +138,11 @@ class CasesService:
     remind_of_opinions = sweep(opinions_sweeps.remind_of_opinions, every=60)
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
     warn_of_deemed_grants = sweep(decisions_sweeps.warn_of_deemed_grants, every=3600, pace=1)
-    queue_overdue_repairs = sweep(staff_cases_sweeps.queue_overdue_repairs, every=60)
+    queue_overdue_repairs = sweep(repair_orders_sweeps.queue_overdue_repairs, every=60)
     expire_requests = sweep(firm_requests_sweeps.expire_requests, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
     remove_abandoned_files = sweep(drafts_sweeps.remove_abandoned_files, every=600)
-    request_survey_comparisons = sweep(
-        completion_sweeps.request_survey_comparisons, every=30, pace=5
-    )
+    request_survey_comparisons = sweep(surveys_sweeps.request_survey_comparisons, every=30, pace=5)
     lapse_approvals = sweep(completion_sweeps.lapse_approvals, every=60)
     learn_place_words = sweep(search_sweeps.learn_place_words, every=600)
     publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)

@@ -31,6 +31,10 @@ PLANTED = {
     },
     "identity": {"services/identity/login/planted_up.py": "import services.identity.firms"},
     "cases": {"services/cases/case/planted_up.py": "import services.cases.orders"},
+    "case-core": {
+        "services/cases/case/planted_plugin.py": "import services.cases.fees",
+        "services/cases/case/planted_type.py": "import services.cases.contract.types.owners",
+    },
     "documents": {"services/documents/store/planted_up.py": "import services.documents.files"},
     "gateway-layers": {
         "gateway/ui/planted_feature.py": "import gateway.features.seminars",

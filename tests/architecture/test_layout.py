@@ -24,3 +24,16 @@ def test_the_paths_in_the_contributing_guide_exist():
     paths = re.findall(r"`((?:services|gateway|tests)/[\w./]+)`", guide)
     assert paths
     assert [path for path in paths if not (ROOT / path).exists()] == []
+
+
+def test_the_core_of_a_case_names_no_plugin():
+    pages = ROOT / "gateway/features/cases/templates"
+    core = [
+        *(ROOT / "services/cases/case").glob("*.py"),
+        *(x for part in ("case.html", "parts/*", "macros/*") for x in pages.glob(f"*/{part}")),
+    ]
+    # `has_as_built` is a field of the change feed.
+    named = re.compile(r"(?<![a-z])(?<!has_)(owner|repair|meter|fee|as_built)s?(?![a-z])", re.I)
+
+    assert len(core) > 50
+    assert [(x.name, *found) for x in core if (found := named.findall(x.read_text()))] == []

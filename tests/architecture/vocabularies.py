@@ -11,6 +11,7 @@ from pydantic import BaseModel
 from gateway.emergency.receipt import ReceiptState
 from gateway.features.accounts.own_data import PARTS
 from gateway.features.administration.readiness import POINTS
+from gateway.features.as_built import comparison as as_built
 from gateway.features.cases.main_action import BY_STATUS, PREPARE_APPEAL
 from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
@@ -20,11 +21,10 @@ from gateway.features.reports import sections, tables
 from gateway.features.staff_cases.operator.from_applicant import REQUESTS
 from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
+from gateway.platform.manifests import AdministrationGroup
 from gateway.platform.session.access import Audience
 from gateway.platform.texts import LANGUAGE_NAMES, texts
-from gateway.ui import as_built
 from gateway.ui.audit_labels import key_of
-from gateway.ui.manifests import AdministrationGroup
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.case_rules import CaseRuleKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView

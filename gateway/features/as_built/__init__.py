@@ -1,4 +1,1 @@
-"""The API routes that compare a survey with its permit and export approved as-built data.
-
-The case pages show the comparison through `gateway/ui/as_built.py`.
-"""
+"""The comparison of a survey with its permit, and the export of approved as-built data."""

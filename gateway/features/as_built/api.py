@@ -9,13 +9,13 @@ from fastapi import Query, Request, Response
 from starlette.background import BackgroundTask
 from starlette.responses import StreamingResponse
 
+from gateway.features.as_built.comparison import compare_survey
 from gateway.features.documents.case_archive import ZipEntry, stream_zip
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import SANDBOX, disposition
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.session import Caller, access_to
 from gateway.platform.state import gateway_of
-from gateway.ui.as_built import compare_survey
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
 from services.chassis.messages.as_built import AsBuiltBasis
 from services.chassis.messages.refusal import ScopeMissing

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, field
+from functools import cache
+from importlib import import_module
 from typing import Any
 
 from fastapi import Response
@@ -13,9 +15,9 @@ from starlette.background import BackgroundTask
 from gateway.features.cases.changes import changes_by_item, sketch
 from gateway.features.cases.dialogue import recent_messages
 from gateway.features.cases.progress import is_closed_unapproved, progress_steps
+from gateway.platform.resources import GATEWAY
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
-from gateway.ui.as_built import AsBuilt, as_built_of
 from gateway.ui.case_type import fields_of, type_of
 from gateway.ui.form_answers import answers_by_step
 from services.cases.contract.operations.deficiencies import GetSubmissions
@@ -41,7 +43,8 @@ class CasePageData:
     timeline: list[TimelineEntry]
     dialogue: Dialogue | None
     documents: list[DocumentView] | None
-    as_built: AsBuilt | None = None
+    added: dict[str, Any] = field(default_factory=dict)
+    """The context that other features add for their parts of the page."""
     versions: Sequence[SubmissionView] = ()
 
     @property
@@ -69,7 +72,7 @@ class CasePageData:
                 if each.item in by_purpose and each.status != "approved"
             ],
             "by_id": by_id,
-            "as_built": self.as_built,
+            **self.added,
             "fields": fields_of(self.type),
             "steps": answers_by_step(self.type, self.case.values, by_id),
             "item_changes": changes_by_item(self.case, self.versions),
@@ -150,9 +153,17 @@ async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
         recent_messages(caller, case_id),
         list_documents(caller, case_id),
     )
-    kind, as_built = await type_of(caller, case), await as_built_of(caller, case)
+    kind = await type_of(caller, case)
+    added = {name: x for load in _loaders() for name, x in (await load(caller, case)).items()}
     versions = await _versions(caller, case)
-    return CasePageData(case, kind, timeline.items, dialogue, documents, as_built, versions)
+    return CasePageData(case, kind, timeline.items, dialogue, documents, added, versions)
+
+
+@cache
+def _loaders() -> list[Callable[[Caller, CaseView], Awaitable[dict[str, Any]]]]:
+    """Return the function `load` of each feature that has a module `case_page`."""
+    found = sorted(GATEWAY.glob("features/*/case_page.py"))
+    return [import_module(f"gateway.features.{each.parent.name}.case_page").load for each in found]
 
 
 async def _versions(caller: Caller, case: CaseView) -> list[SubmissionView]:

@@ -7,3 +7,7 @@ help:
   operator:
     /priser: priser-og-faktura#prisliste
     /fakturagrunnlag: priser-og-faktura#fakturagrunnlag
+modules:
+  fees: [/priser*, /fakturagrunnlag*, /api/v1/operator/prices*]
+case_page:
+  - {slot: facts, template: shared/parts/case_fee.html, position: 10}

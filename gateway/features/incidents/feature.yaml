@@ -23,3 +23,11 @@ help:
     /tavle: vakt#vakttavlen
     /skjermer: vakt#vakttavlen
     /vaktstatistikk: vakt
+modules:
+  duty_centre:
+    - /hendelser
+    - /ny-hendelse
+    - /tavle*
+    - /skjermer*
+    - /api/v1/operator/incidents
+    - /api/v1/operator/screens*

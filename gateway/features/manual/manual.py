@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 
 from gateway.features.manual.search import Hit, Index
+from gateway.platform.manifests import manifests
 from gateway.settings import Portal
-from gateway.ui.manifests import manifests
 from gateway.ui.manual.chapter import Chapter, chapter_of
 from gateway.ui.manual.shipped import Group, chapter_locations, groups_of, shipped_chapter
 from services.chassis.i18n import Language

@@ -6,3 +6,7 @@ help:
   operator:
     /malere: malerregister
     /malere/import: malerregister
+modules:
+  meters: [/malere*]
+case_page:
+  - {slot: operator_status, template: operator/parts/meter_warnings.html, position: 20}

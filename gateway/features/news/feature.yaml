@@ -18,3 +18,6 @@ help:
     /nyheter/ny: nyheter
     /nyheter/{slug}: nyheter
     /nyheter/{slug}/publiser: nyheter
+modules:
+  news: [/nyheter*, /api/v1/news*, /api/v1/operator/news*]
+always_open: [/nyheter/avslutt/*, /api/v1/news-subscriptions/*]

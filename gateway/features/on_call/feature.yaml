@@ -10,3 +10,12 @@ help:
   operator:
     /vaktplan: vaktplan
     /vaktplan/varsling: vaktplan#hvem-blir-ringt
+modules:
+  duty_centre:
+    - /vakt*
+    - /api/v1/operator/on-call*
+    - /api/v1/operator/rosters*
+    - /api/v1/operator/overrides*
+    - /api/v1/operator/swaps*
+    - /api/v1/operator/escalation-plans*
+    - /api/v1/operator/shift-notes*

@@ -25,3 +25,14 @@ help:
     /bestillinger/regler: bestillinger#frister-tider-og-arbeidslag
     /bestillinger/{order_id}: bestillinger#svar-pa-bestillinger
     /dagens-jobber: bestillinger#nar-dere-er-ute
+modules:
+  duty_centre: [/bestillinger/haster/uten-foretak]
+  orders:
+    - /bestillinger
+    - /bestillinger/haster*
+    - /bestillinger/regler
+    - /dagens-jobber
+    - /saker/*/bestill
+    - /api/v1/order-kinds*
+    - /api/v1/orders/urgent
+    - /api/v1/operator/order-rules

@@ -8,3 +8,9 @@ help:
     /eier/{secret}: eierens-bekreftelse
   operator:
     /oppsett/eier: eieren
+modules:
+  owner_links: [/oppsett/eier]
+case_page:
+  - {slot: contractor_main, template: shared/parts/owner.html, position: 20}
+  - {slot: operator_side, template: shared/parts/owner.html, position: 20}
+  - {slot: receipt, template: shared/parts/owner.html, position: 20}

@@ -13,3 +13,5 @@ help:
     /meld-feil: feilmeldinger
     /meld-feil/{reference}/{secret}: feilmeldinger
     /status: feilmeldinger
+modules:
+  problem_reports: [/meld-feil, /feilmeldinger, /api/v1/issues, /api/v1/operator/issues]

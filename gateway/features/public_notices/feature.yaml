@@ -19,3 +19,5 @@ help:
     /driftsmeldinger/ny: driftsmeldinger
     /driftsmeldinger/{notice_id}: driftsmeldinger
     /driftsmeldinger/{notice_id}/endre: driftsmeldinger
+modules:
+  address_alerts: [/adressevarsel, /api/v1/address-subscriptions]

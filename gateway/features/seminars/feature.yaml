@@ -22,3 +22,6 @@ help:
     /fagdager/{slug}/navneskilt: arrangere-fagdag
     /fagdager/{slug}/oppmote: arrangere-fagdag
     /fagdager/{slug}/pameldte: arrangere-fagdag
+modules:
+  seminars: [/fagdager*, /api/v1/seminars*, /api/v1/operator/seminars*]
+always_open: [/fagdager/invitasjoner/avslutt/*]

@@ -1,4 +1,4 @@
-"""Applications that staff register, and repair orders.
+"""Applications that staff register.
 
-Imports the `addresses`, `cases` and `owners` features.
+Imports the `addresses` and `cases` features.
 """

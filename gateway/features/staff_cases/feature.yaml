@@ -2,7 +2,6 @@ menu:
   - {href: /ny-sak, label: register_case.title, position: 171, occasional: [caseworker, approver]}
 chapters:
   - {slug: papirsoknader, portal: operator, group: cases, position: 56}
-  - {slug: palegg, portal: operator, group: cases, position: 57, module: repair_orders}
 help:
   operator:
     /ny-sak: papirsoknader
@@ -11,4 +10,5 @@ help:
     /saker/{case_id}/rett-opplysninger: papirsoknader#rett-en-feil
     /klager-uten-vedtak: papirsoknader#klager
     /brev-til-post: papirsoknader#brev-som-skal-sendes
-    /nytt-palegg: palegg
+modules:
+  staff_cases: [/ny-sak*]

@@ -11,9 +11,9 @@ from typing import get_args
 
 import yaml
 
+from gateway.platform.manifests import manifests
 from gateway.platform.resources import GATEWAY
 from gateway.settings import Portal
-from gateway.ui.manifests import manifests
 from gateway.ui.manual.chapter import Chapter, chapter_of
 from services.chassis.i18n import LANGUAGES, Language
 

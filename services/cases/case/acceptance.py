@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
 
-from services.cases.case import answer_warnings, completion_letter, done_report
+from services.cases.case import completion_letter, done_report
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
     ensure_confirmed,
@@ -18,7 +19,6 @@ from services.cases.contract.events.completion import (
 from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.as_built import has_approved_survey
 from services.cases.domain.deadlines import lapses_at
 from services.cases.store import completion
 from services.chassis.messages import Actor
@@ -31,7 +31,7 @@ def accept(
     seen: datetime | None,
     confirmed_objections: list[str] | None,
     sure: bool = False,
-    check_meters: bool = False,
+    doubts: Mapping[str, bool] | None = None,
     reason: str = "",
     rule: RuleRef | None = None,
 ) -> None:
@@ -41,13 +41,12 @@ def accept(
     done is closed, and the caller must then end its orders.
 
     Raises, before changing anything: RoleMissing, ActionNotOpen, CaseChanged if the firm has sent
-    something after `seen`, and InvalidRequest if a question is unanswered or (with `check_meters`)
-    a meter number has a warning, unless `sure`, or if an objection is not confirmed.
+    something after `seen`, and InvalidRequest if a question is unanswered or any of `doubts` is
+    true, unless `sure`, or if an objection is not confirmed.
     """
     case.ensure_open("accept_notice", seen=seen)
     ensure_confirmed(case, confirmed_objections)
-    meter_in_doubt = check_meters and bool(answer_warnings.about_meters(case))
-    case.ensure_no_question(sure=sure, meter_in_doubt=meter_in_doubt)
+    case.ensure_no_question(sure=sure, **doubts or {})
     row, actor = case.row, case.actor
     person = None if rule else PersonRef(person_id=actor.user_id, name=actor.name)
     take_if_unassigned(case)
@@ -100,8 +99,7 @@ def _complete(
 def _close(case: LockedCase) -> None:
     system = Actor.system("cases", case.row.utility)
     case.apply("approve_documentation", facts={"reason": ""}, actor=system)
-    has_as_built = has_approved_survey(case.after_approval.checklist())
-    case.emit(DocumentationApproved, reason="", on_acceptance=True, has_as_built=has_as_built)
+    case.emit(DocumentationApproved, reason="", on_acceptance=True)
 
 
 def take_if_unassigned(case: LockedCase) -> None:

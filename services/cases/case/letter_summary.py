@@ -11,7 +11,6 @@ from services.cases.catalogue.receipt import technical_answers
 from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Texts
 from services.cases.domain.transitions.base import APPROVED
-from services.cases.store import fees
 
 
 def answers(case: GuardedCase) -> list[tuple[Texts, Texts]]:
@@ -21,12 +20,11 @@ def answers(case: GuardedCase) -> list[tuple[Texts, Texts]]:
 
 
 def of_decision(case: GuardedCase, outcome: str, start_by: datetime | None) -> dict[str, Any]:
-    """Return the `permit` and `fee` of a decision event."""
-    fee = fees.of_case(case.work.session, case.row)
+    """Return the `permit` of a decision event."""
     if outcome not in APPROVED:
-        return {"fee": fee}
+        return {}
     shown = case.type.visible(case.row.form)
     parts = case.work_terms.documentation if case.work_terms else []
     required = [x.label for x in parts if x.required and condition_holds(x.shown_when, shown)]
     permit = PermitSummary(answers=answers(case), documentation=required, start_by=start_by)
-    return {"fee": fee, "permit": permit}
+    return {"permit": permit}

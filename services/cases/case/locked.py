@@ -9,15 +9,9 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, Self, TypeVar
 
-from services.cases.case import (
-    changes,
-    deemed_grant,
-    meter_swaps,
-    obligations,
-    records,
-    step_records,
-)
+from services.cases.case import changes, deemed_grant, obligations, records, step_records
 from services.cases.case.map_answers import with_map_answers
+from services.cases.case.plugins import PLUGINS, Change
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
 from services.cases.contract.events.case_event import CaseEvent
@@ -29,23 +23,12 @@ from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
-from services.cases.domain.owner import Owner
-from services.cases.domain.statuses import BEING_HANDLED, ENDED
+from services.cases.domain.statuses import ENDED
 from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
-from services.cases.store import (
-    access,
-    cases,
-    clocks,
-    documents,
-    fees,
-    handling_rounds,
-    identity,
-    survey_comparisons,
-    zones,
-)
+from services.cases.store import access, cases, clocks, documents, handling_rounds, identity, zones
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.messages import Actor, Event, FieldError, InvalidRequest
 from services.chassis.norway import end_of_day
 from services.chassis.text import clean_line
 
@@ -143,27 +126,18 @@ class LockedCase(VisibleCase):
             action, facts or {}, context.actor, internal=transition.internal
         )
         self.refresh_names()  # names were frozen if the case had ended
-        if self.row.repair is None:  # an order has no handling time or fee
-            self._account_for(transition, before, since or self.received_at)
+        at = since or self.received_at
+        if not self.row.is_ex_officio:
+            self._count_handling_time(transition, before, at)
+        for plugin in PLUGINS:
+            plugin.on_transition(self, Change(action, before, at))
         return transition
 
-    def _account_for(self, transition: Transition, before: Status, at: datetime) -> None:
-        """Update the handling time, fees, meters and survey comparison after a transition."""
+    def _count_handling_time(self, transition: Transition, before: Status, at: datetime) -> None:
         change = handling_rounds.StatusChange(
             self.last_step.sequence, at, before, self.row.status, self.row.expected_by
         )
         handling_rounds.record(self.work.session, self.row, change)
-        if (before == "closed") != (self.row.status == "closed"):
-            meter_swaps.follow_status(self, before)
-        if before in BEING_HANDLED and self.row.status not in BEING_HANDLED:
-            if transition.action == "cancel_registration":
-                fees.credit_case(self.work, self.row, self.last_step.facts["reason"])
-            else:
-                fees.charge_case(self.work, self.row, at)
-        followed = self.row.form.get(self.type.case_field)
-        if followed and (before in IN_FORCE) != (self.row.status in IN_FORCE):
-            # This case may be a revision of the other's permit.
-            survey_comparisons.schedule_refresh(self.work, self.row.utility, followed)
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, at)
@@ -204,8 +178,8 @@ class LockedCase(VisibleCase):
         if lifecycle.waiting_on(row.lifecycle, row.status) != "nobody":
             return
         row.waiting_on, row.due_at = "nobody", None
-        if row.repair and row.status != "closed":
-            row.due_at = row.expected_by = end_of_day(row.repair.repair_by or row.repair.respond_by)
+        if row.is_ex_officio and row.expected_by and row.status != "closed":
+            row.due_at = row.expected_by  # the deadline that the utility gave the person
             row.waiting_on = "utility" if row.due_at <= self.work.now else "nobody"
         elif row.asked_at:
             row.waiting_on, row.due_at = "utility", row.asked_at
@@ -258,9 +232,16 @@ class LockedCase(VisibleCase):
             facts["steps"] = step_records.of_steps(self.work.session, self._unpublished)
             self._unpublished = ()
         deemed_grant.refresh(self)
+        for plugin in PLUGINS:
+            facts |= plugin.event_fields(self, event)
         built = self.event(event, **facts)
         self.work.emit(built, utility=self.row.utility, by=actor or self.actor)
         changes.record(self.work, self.row, built)
+        self.notify_plugins(built)
+
+    def notify_plugins(self, event: Event) -> None:
+        for plugin in PLUGINS:
+            plugin.on_event(self, event)
 
     def event(self, event: type[E], **facts: Any) -> E:
         """Build a case event from the current state without publishing it."""
@@ -320,8 +301,7 @@ class LockedCase(VisibleCase):
     def set_form(self, form: dict[str, Any], unfinished: dict[str, Any] | None = None) -> None:
         """Replace all form answers and update the derived list and search columns."""
         form = with_map_answers(self.work.session, self.row, self.type, form)
-        if self.row.owner and self._subject(form) != self._subject(self.row.form):
-            self.row.owner = Owner()  # the answer and the links were for someone or something else
+        before = self.row.form
         self.row.form, self.row.unfinished = form, unfinished or {}
         self.row.answers_text = self.type.free_text(form)
         self.row.urgent = self.type.is_urgent(form)
@@ -335,10 +315,9 @@ class LockedCase(VisibleCase):
             self.row.property_text = " ".join(
                 f"{place.address} {place.plot} {place.gnr}/{place.bnr} {place}" for place in places
             )
-
-    def _subject(self, form: dict[str, Any]) -> tuple[str, list[str]]:
-        client = self.type.client(form)
-        return client.name if client else "", [each.key for each in self.type.properties(form)]
+        if self.row.received_at and form != before:
+            for plugin in PLUGINS:
+                plugin.on_form_changed(self, before)
 
     def move_to_zone(self, code: str) -> None:
         """Set the zone and, if the case is not yet in progress, its default caseworker."""
@@ -361,7 +340,7 @@ class LockedCase(VisibleCase):
 
     def schedule_interim_answer(self, since: datetime | None = None) -> None:
         """Schedule an interim answer in one month, if the case type requires one."""
-        interim = self.type.definition.interim_answer and not self.row.repair
+        interim = self.type.definition.interim_answer and not self.row.is_ex_officio
         self.row.interim_due_at = interim_due(since or self.work.now) if interim else None
 
     def set_decision_aside(self) -> None:
@@ -371,9 +350,6 @@ class LockedCase(VisibleCase):
             row.earlier_decisions = [*row.earlier_decisions, row.decision]
         row.decision = row.lapses_at = row.started_at = row.completed_on = row.due_at = None
         row.lapse_warnings, row.accepted_by_rule = 0, None
-        if row.repair:  # back to the advance notice
-            undone = dict.fromkeys(("ordered_at", "repair_by", "appeal_until"))
-            row.repair = row.repair.model_copy(update=undone)
         self.schedule_interim_answer()
         self.update_waiting_on()
 

@@ -6,9 +6,10 @@ from typing import Any, Self
 
 from services.cases.case.locked import LockedCase
 from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.registered_answers import as_client, with_answers
 from services.cases.contract.events.life import CaseCreated
 from services.cases.contract.types.drafts import Origin
-from services.cases.contract.types.parties import ClientView, FirmRef, PersonRef
+from services.cases.contract.types.parties import NO_FIRM, ClientView, FirmRef, PersonRef
 from services.cases.model import Case
 from services.cases.store import drafts
 from services.chassis.db.work import Work
@@ -74,6 +75,15 @@ class LockedDraft(LockedCase):
         draft.note("create", {})
         draft.emit(CaseCreated)
         return draft
+
+    @classmethod
+    def begin_for_person(
+        cls, work: Work, case_type: CaseType, name: str, address: str, values: dict[str, Any]
+    ) -> Self:
+        """Create a person's case with the answers that staff typed. Raises InvalidForm."""
+        person = ClientView(kind="person", name=name, address=address)
+        form = with_answers(case_type, {}, as_client(case_type, person) | values)
+        return cls.begin(work, case_type, NO_FIRM, form=form, addressee=person)
 
     def set_type(self, case_type: CaseType) -> None:
         """Pin the draft to a case type version."""

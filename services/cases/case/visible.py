@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from services.cases.case import answer_warnings, deemed_grant, done_report
+from services.cases.case import deemed_grant, done_report
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
@@ -17,6 +17,7 @@ from services.cases.case.own_reference import (
     without_corrected_reference,
     without_reference,
 )
+from services.cases.case.plugins import PLUGINS
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.comparison import newer_version
 from services.cases.catalogue.orders import order_kinds
@@ -145,6 +146,7 @@ class VisibleCase(GuardedCase):
             **listed,
             **after,
             **self._objection_fields(),
+            **{name: x for plugin in PLUGINS for name, x in plugin.view_fields(self).items()},
             tasks=[],  # pydantic deep-copies the default of an omitted list
             matched_answers=[],
             utility=row.utility,
@@ -161,8 +163,7 @@ class VisibleCase(GuardedCase):
             channel=row.channel,
             properties=self.type.properties(row.form),
             client=self.type.client(row.form) or row.addressee,
-            owner=row.owner.view(for_firm=self.by_firm) if row.owner else None,
-            repair=row.repair,
+            ex_officio=row.is_ex_officio,
             deemed_grant=grant,
             deemed_at=grant.at if grant else None,
             awaits_notice=row.awaits_notice,
@@ -174,7 +175,6 @@ class VisibleCase(GuardedCase):
             intake_rules=None if self.by_firm else row.intake_rules,
             accepted_by_rule=row.accepted_by_rule,
             closes_on_acceptance=row.status in BEING_HANDLED and done_report.find(self) is not None,
-            meter_warnings=[] if self.by_firm else answer_warnings.about_meters(self),
             opinions=self._opinions() if related.opinions else [],
             decision=row.decision,
             earlier_decisions=row.earlier_decisions,
@@ -215,8 +215,7 @@ class VisibleCase(GuardedCase):
         }
 
     def _objection_fields(self) -> dict[str, Any]:
-        may_have_any = self.related.opinions or self.related.messages or self.row.status in IN_FORCE
-        found = list_objections(self) if may_have_any or self.row.owner else []
+        found = list_objections(self)
         blocked_by = self.row.acceptance_blocked_by or []
         return {
             "objections": found,

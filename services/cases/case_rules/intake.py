@@ -9,6 +9,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
     list_objections,
 )
+from services.cases.case.plugins import PLUGINS, RuleVerdict
 from services.cases.case.sweeping import lock_as_system
 from services.cases.case_rules import store
 from services.cases.case_rules.rules import find_faults, matches
@@ -86,7 +87,7 @@ def _find_matches(case: LockedCase, property_zone: str) -> _Matches:
 def accept_if_ready(work: Work, row: Case) -> None:
     """Accept a locked notice that matched an acceptance rule, once all its files are scanned.
 
-    It also waits for an owner's answer.
+    It also waits while a plugin asks it to.
     There is one attempt. If anything prevents it, the notice is left to a caseworker.
     """
     intake = row.intake_rules
@@ -95,31 +96,28 @@ def accept_if_ready(work: Work, row: Case) -> None:
     rule, files = intake.pending_acceptance, store.list_file_states(work.session, row.id)
     if "quarantined" in files and "rejected" not in files:
         return
-    if row.owner and row.owner.state == "waiting":
+    case = lock_as_system(work, row)
+    verdicts = {plugin.rule_verdict(case) for plugin in PLUGINS}
+    if "wait" in verdicts:
         return
-    is_authorised = row.owner is None or row.owner.state == "confirmed"  # staff read a signature
-    accepted = (
-        is_authorised
-        and "rejected" not in files
-        and _try_to_accept(lock_as_system(work, row), rule)
-    )
+    accepted = "rejected" not in files and _try_to_accept(case, rule, verdicts)
     outcome = {"pending_acceptance": None, "blocked_acceptance": None if accepted else rule}
     row.intake_rules = intake.model_copy(update=outcome)
 
 
-def _try_to_accept(case: LockedCase, rule: RuleRef) -> bool:
-    """Accept the notice unless it has an objection or a meter warning, or has changed."""
+def _try_to_accept(case: LockedCase, rule: RuleRef, verdicts: set[RuleVerdict]) -> bool:
+    """Accept the notice unless it has an objection or has changed, or a plugin refuses."""
     row, session = case.row, case.work.session
     row.acceptance_blocked_by = objections.kinds_of(list_objections(case)) or None
+    if "refuse" in verdicts:
+        return False
     if rule not in [
         each.ref for each in store.list_stored(session, row.utility)
     ] or identity.is_firm_stopped(session, row.firm_id, row.utility):
         return False
     try:
         with case.work.savepoint():
-            accept(
-                case, seen=row.submitted_at, confirmed_objections=[], check_meters=True, rule=rule
-            )
+            accept(case, seen=row.submitted_at, confirmed_objections=[], rule=rule)
             if row.status == "closed":
                 LockedOrder.end_all(case, "")
     except Refusal:

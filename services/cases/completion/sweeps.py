@@ -1,8 +1,8 @@
-"""Periodic tasks for approved cases: reminders, survey comparisons and lapsing approvals."""
+"""Periodic tasks for approved cases: reminders and lapsing approvals."""
 
 from __future__ import annotations
 
-from services.cases.case import records, surveys
+from services.cases.case import records
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.events.completion import DocumentationReminded
 from services.cases.contract.events.duties import DutyReminded
@@ -16,10 +16,7 @@ from services.cases.domain.deadlines import (
     remind_from,
 )
 from services.cases.model import Case
-from services.cases.store import (
-    due,
-    survey_comparisons,
-)
+from services.cases.store import due
 from services.chassis.db.work import Work
 
 
@@ -52,14 +49,6 @@ def remind_of_duties(work: Work) -> int:
         )
         duty.remind_at = None if late else duty.due_at
         case.emit(DutyReminded, label=duty.terms.label, late=late, due_at=duty.due_at)
-    return len(rows)
-
-
-def request_survey_comparisons(work: Work) -> int:
-    """Repeat unanswered requests for a comparison, and request those whose permit was revised."""
-    rows = survey_comparisons.lock_due(work)
-    for row in rows:
-        surveys.refresh_comparison(lock_as_system(work, row))
     return len(rows)
 
 

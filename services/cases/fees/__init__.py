@@ -1,4 +1,1 @@
-"""The price list and the invoice basis. Cases and orders add their charges with `store/fees.py`.
-
-May import `case` and the layers below it.
-"""
+"""The price list, the charges for cases and orders, and the invoice basis."""

@@ -26,10 +26,10 @@ from services.cases.contract.types.fees import (
     PriceView,
 )
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
-from services.cases.fees import store
-from services.cases.model import FeeLine, Price
-from services.cases.store import case_types, fees
+from services.cases.fees import charges, store
+from services.cases.fees.model import FeeLine, Price
+from services.cases.fees.rules import WASTED_TRIP_TITLE, case_item, order_item, with_vat
+from services.cases.store import case_types
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
@@ -99,7 +99,7 @@ def waive_invoice_line(request: WaiveInvoiceLine, work: Work) -> InvoiceLine:
     line = store.find_charge(work.session, work.actor.utility, request.line_id)
     if line is None:
         raise InvoiceLineNotFound
-    if fees.credit(work, line, request.reason):
+    if charges.credit(work, line, request.reason):
         number = line.order_number or line.case_number
         facts = {"number": number, "amount_ore": line.amount_ore, "reason": request.reason}
         work.record("fee_waived", chain=f"utility:{line.utility}", facts=facts)

@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, delete, func, select, tuple_
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session, aliased
 
-from services.cases.model import FeeLine, Price
+from services.cases.fees.model import FeeLine, Price
 
 
 def list_prices(session: Session, utility: str) -> Sequence[Price]:

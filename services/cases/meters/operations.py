@@ -22,11 +22,11 @@ from services.cases.contract.types.meters import (
     MeterSwaps,
     RefusedMeter,
 )
-from services.cases.domain.meters import decimal_marks, place_of, read_meter
-from services.cases.meters import store
+from services.cases.meters import register, store
+from services.cases.meters.model import MeterLookup, MeterSwap
+from services.cases.meters.rules import decimal_marks, place_of, read_meter
 from services.cases.model import Case
-from services.cases.model.meters import MeterLookup, MeterSwap
-from services.cases.store import identity, meter_register
+from services.cases.store import identity
 from services.chassis.db.work import Work
 from services.chassis.messages import InvalidRequest
 
@@ -45,8 +45,8 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
             refused.append(
                 RefusedMeter(line=line, name=cells.get("number", ""), problems=list(problem.errors))
             )
-    meter_register.lock(session, utility)
-    known, changed = meter_register.find(session, utility, [x.key for x in rows]), {}
+    register.lock(session, utility)
+    known, changed = register.find(session, utility, [x.key for x in rows]), {}
     counts = Counter[MeterOutcome]({"refused": len(refused)})
     for row in rows:
         before = known.get(row.key)
@@ -55,7 +55,7 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
         if after != before:
             changed[row.key] = after
     if changed and not request.dry_run:
-        meter_register.put(session, utility, changed.values())
+        register.put(session, utility, changed.values())
         work.record("meters_imported", chain=f"utility:{utility}", facts={"count": len(changed)})
     return ImportedMeters(counts=counts, refused=refused)
 
@@ -65,7 +65,7 @@ def look_up_meter(request: LookUpMeter, work: Work) -> MeterAtAddress:
     actor, place = work.actor, " ".join(place_of(request.property).values())
     if not actor.firm_approved:
         raise FirmNotApproved
-    meter_register.lock(work.session, actor.firm_id)
+    register.lock(work.session, actor.firm_id)
     recent = store.list_lookups(work, since=work.now - LOOKUP_WINDOW)
     if place not in recent:
         if len(recent) >= MAX_LOOKUPS:
@@ -76,7 +76,7 @@ def look_up_meter(request: LookUpMeter, work: Work) -> MeterAtAddress:
     work.record(
         "meter_looked_up", chain=f"firm:{actor.firm_id}", facts={"place": request.property.line}
     )
-    there = meter_register.list_at(work.session, actor.utility, request.property)
+    there = register.list_at(work.session, actor.utility, request.property)
     return MeterAtAddress(number=there[0].number if len(there) == 1 else None)
 
 
@@ -86,7 +86,7 @@ def get_meter_overview(_request: GetMeterOverview, work: Work) -> MeterOverview:
 
 def export_meter_swaps(_request: ExportMeterSwaps, work: Work) -> MeterOverview:
     utility = work.actor.utility
-    meter_register.lock(work.session, utility)
+    register.lock(work.session, utility)
     if count := store.add_export(work.session, utility, work.now):
         work.record("meter_swaps_exported", chain=f"utility:{utility}", facts={"count": count})
     return store.overview(work.session, utility)

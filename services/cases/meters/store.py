@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, delete, func, select, tuple_, update
 from sqlalchemy.orm import Session
 
 from services.cases.contract.types.meters import MeterExport, MeterOverview, MeterSwaps
-from services.cases.model.meters import Meter, MeterLookup, MeterSwap, MeterSwapExport
+from services.cases.meters.model import Meter, MeterLookup, MeterSwap, MeterSwapExport
 from services.chassis.db.work import Work
 
 MAX_EXPORTED, MAX_LISTED = 5000, 50

@@ -8,13 +8,12 @@ from services.cases.model.base import Base
 from services.cases.model.case import Case
 from services.cases.model.case_rules import CaseRule
 from services.cases.model.catalogue import CaseTypeDraft, CaseTypeVersion, CatalogueSetting
-from services.cases.model.completion import DeliveredItem, SurveyComparison
+from services.cases.model.completion import DeliveredItem
 from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice, MessageReading
 from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
 from services.cases.model.exemptions import FreezeExemption, FreezeReminder
 from services.cases.model.feed import Feed, FeedItem, PendingChange
-from services.cases.model.fees import FeeLine, Price
 from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
@@ -27,11 +26,9 @@ from services.cases.model.legacy_cases import (
 )
 from services.cases.model.letters import Letter, LetterItem, PreparedLetter, Submission
 from services.cases.model.map_layers import MapLayer, MapObject, UnusedImport
-from services.cases.model.meters import Meter, MeterLookup, MeterSwap, MeterSwapExport
 from services.cases.model.opinions import Opinion, Unit
 from services.cases.model.orders import OrderSetup, WorkOrder
 from services.cases.model.overview import CaseSeen, QueueLayout, SavedView
-from services.cases.model.owner_links import OwnerLink
 from services.cases.model.parties import CaseParty, PreviousFirm
 from services.cases.model.read_models import CaseDocument, KnownFirm, KnownPerson, KnownUtility
 from services.cases.model.standard_texts import UtilityText
@@ -68,7 +65,6 @@ __all__ = [
     "DisposedCase",
     "DraftChange",
     "Duty",
-    "FeeLine",
     "Feed",
     "FeedItem",
     "FirmRequest",
@@ -90,24 +86,17 @@ __all__ = [
     "MapObject",
     "MessageNotice",
     "MessageReading",
-    "Meter",
-    "MeterLookup",
-    "MeterSwap",
-    "MeterSwapExport",
     "Opinion",
     "OrderSetup",
-    "OwnerLink",
     "PendingChange",
     "PlaceWord",
     "PreparedLetter",
     "PreviousFirm",
-    "Price",
     "PublishedHandlingTime",
     "QueueLayout",
     "SavedView",
     "StagedCase",
     "Submission",
-    "SurveyComparison",
     "TakeoverAttempt",
     "Unit",
     "UnusedImport",

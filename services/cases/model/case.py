@@ -31,7 +31,7 @@ from services.cases.contract.types.parties import (
     PersonRef,
 )
 from services.cases.domain.owner import Owner
-from services.cases.domain.transitions.base import LifecycleName
+from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
 from services.cases.model.base import Base, Json
@@ -281,6 +281,11 @@ class Case(Base):
     @property
     def applicant(self) -> ApplicantView:
         return ApplicantView.of(self.firm, self.addressee)
+
+    @property
+    def is_ex_officio(self) -> bool:
+        """Whether the utility started the case itself, so that it has no handling time."""
+        return self.lifecycle in EX_OFFICIO
 
     @property
     def begun_at(self) -> datetime:

@@ -1,4 +1,4 @@
-"""Tables of delivered final documentation items, and of survey comparisons."""
+"""The table of delivered final documentation items."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from services.cases.contract.types.completion import TakenAt
 from services.cases.contract.types.enums import ItemStatus
 from services.cases.contract.types.parties import PersonRef
 from services.cases.model.base import Base, Json
-from services.chassis.messages.as_built import PermitAspect
 
 
 class DeliveredItem(Base):
@@ -38,26 +37,3 @@ class DeliveredItem(Base):
     reason: Mapped[str] = mapped_column(default="")
     checked_at: Mapped[datetime | None]
     checked_by: Mapped[PersonRef | None] = mapped_column(Json(PersonRef))
-
-
-class SurveyComparison(Base):
-    """Where a case's survey differs from its permit, as the documents service has reported it."""
-
-    __tablename__ = "survey_comparison"
-    __table_args__ = (
-        Index(
-            "ix_survey_comparison_due",
-            "refresh_at",
-            postgresql_where=text("refresh_at IS NOT NULL"),
-        ),
-    )
-
-    case_id: Mapped[str] = mapped_column(
-        ForeignKey("case.id", ondelete="CASCADE"), primary_key=True
-    )
-    fingerprint: Mapped[str]
-    """A hash of the permit and the survey's document ids."""
-    differences: Mapped[list[PermitAspect] | None] = mapped_column(Json(list[PermitAspect]))
-    """None until the result arrives."""
-    refresh_at: Mapped[datetime | None]
-    """When to check the fingerprint again, and repeat an unanswered request."""

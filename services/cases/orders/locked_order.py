@@ -33,10 +33,11 @@ from services.cases.domain.order_moves import CONFIRMED, RESCHEDULING_ACTIONS, U
 from services.cases.domain.order_times import Interval
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.water import Water
+from services.cases.fees import charges
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
 from services.cases.orders.outages import outages_of
-from services.cases.store import cases, dialogue, fees, order_rules, orders
+from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import FieldError
@@ -209,7 +210,7 @@ class LockedOrder(VisibleOrder):
         """Perform an order action without checking that it is allowed."""
         self.row.status = status
         self._write(action, reason)
-        fees.record_order_action(self.work, self.case.row, self.row, action)
+        charges.record_order_action(self.work, self.case.row, self.row, action)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
         self.case.update_waiting_on()
 

@@ -6,7 +6,6 @@ from typing import Any
 
 from sqlalchemy import func, select
 
-from services.cases.case import owner_links
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.contract.errors import ActionNotOpen, FirmNotApproved, OwnerLinkInvalid
@@ -20,7 +19,8 @@ from services.cases.contract.operations.owners import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.owners import OwnerPage, OwnerState
 from services.cases.domain.owner import Owner
-from services.cases.model.owner_links import OwnerLink
+from services.cases.owners import links
+from services.cases.owners.model import OwnerLink
 from services.cases.owners.page import may_answer, page_of
 from services.cases.store import cases, documents, identity
 from services.chassis.db.work import Work
@@ -42,7 +42,7 @@ def send_owner_link(request: SendOwnerLink, work: Work) -> CaseView:
         raise InvalidRequest(errors=[FieldError(field="mobile", code="owner_links_spent")])
     if contact != owner.contact:
         owner = owner.model_copy(update={"contact": contact, "generation": new_id()})
-    owner_links.send(case, owner, asks=owner.state == "waiting" and may_answer(case.row, owner))
+    links.send(case, owner, asks=owner.state == "waiting" and may_answer(case.row, owner))
     return case.view()
 
 
@@ -93,7 +93,7 @@ def _lock(work: Work, case_id: str) -> tuple[LockedCase, Owner]:
 
 def _open(work: Work, secret: str) -> tuple[LockedCase, Owner]:
     """Lock the link's case for an anonymous actor, ignoring any session on the device."""
-    link = work.session.get(OwnerLink, owner_links.hash_of(secret))
+    link = work.session.get(OwnerLink, links.hash_of(secret))
     if link is None or link.expires_at <= work.now:
         raise OwnerLinkInvalid
     row = cases.lock_for_event(work.session, link.case_id, link.utility)

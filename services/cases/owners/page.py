@@ -7,8 +7,8 @@ from services.cases.case.visible import shared_fields
 from services.cases.contract.types.owners import OwnerDecision, OwnerPage
 from services.cases.domain.owner import Owner
 from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.fees import charges
 from services.cases.model import Case
-from services.cases.store import fees
 
 MAX_ANSWERS = 10
 """Each answer is a journal entry and a mail."""
@@ -29,7 +29,7 @@ def page_of(case: GuardedCase, owner: Owner) -> OwnerPage:
         summary=case.type.definition.summary,
         place=row.place,
         firm=row.firm.name,
-        fee=None if repair else fees.of_case(case.work.session, row),
+        fee=None if repair else charges.of_case(case.work.session, row),
         status=row.status,
         noted=shared_fields(row)["noted"],
         state=owner.state,

@@ -13,8 +13,6 @@ from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
 from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
 from services.cases.contract.types.parties import Confirmation, FirmRef
-from services.cases.domain.owner import Owner
-from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import Withheld
 from services.cases.store import (
     case_types,
@@ -47,7 +45,7 @@ def eligible_firm(case: LockedCase, orgnr: str) -> FirmRef:
     firm = identity.get_approved_firm(case.work.session, case.row.utility, orgnr)
     if firm.firm_id == case.row.firm.firm_id:
         raise FirmCannotTakePart(reason="applicant")
-    if case.row.repair:
+    if case.row.is_ex_officio:
         raise ActionNotOpen(action="transfer_case", status=case.row.status, reason="status")
     if set(firm.professions).isdisjoint(case.type.definition.professions):
         raise FirmCannotTakePart(reason="profession")
@@ -87,8 +85,6 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
             party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
     row.firm, row.contact, row.addressee = firm, None, None
-    if row.owner and row.owner.state != "objected" and row.status in BEING_HANDLED:
-        row.owner = Owner()  # the owner was asked about the previous firm
     case.set_form(without_reference(row.form))
     orders.reassign_to_applicant(work.session, row, previous.firm_id)
     case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])

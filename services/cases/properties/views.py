@@ -25,9 +25,9 @@ from services.cases.contract.types.properties import (
     PropertySurvey,
     SeparatorDuty,
 )
+from services.cases.meters.reports import VOID
 from services.cases.model import Case
 from services.cases.properties import store
-from services.cases.store.meters import VOID
 
 SEPARATOR_MAKE, SEPARATOR_SIZE = "separator_make", "separator_size"
 """The fields of `blocks/separator.yaml` that describe the separator."""

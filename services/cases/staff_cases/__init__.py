@@ -1,1 +1,1 @@
-"""Cases that staff start: applications that came outside the portal, and repair orders."""
+"""Applications that came outside the portal, which staff register."""

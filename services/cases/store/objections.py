@@ -17,6 +17,11 @@ from services.chassis.messages import Actor
 MAX_MESSAGES = 20
 """How many of a case's latest unread messages are listed."""
 
+PLUGIN_QUERIES: list[str] = []
+"""Selects of kind, key, author, time, text and aspects, for the case `c`.
+
+They may use the parameters of `list_by_case`. The key must change with the objection's content.
+"""
 _OBJECTIONS = """
 SELECT c.id, o.* FROM "case" c, LATERAL (
     SELECT CASE WHEN closed_at IS NULL THEN 'opinion_open' ELSE 'opinion_answered' END AS kind,
@@ -33,16 +38,7 @@ SELECT c.id, o.* FROM "case" c, LATERAL (
             SELECT FROM message_reading
             WHERE message_id = m.id AND person_id IN (%(me)s, c.caseworker_id))
         ORDER BY number DESC LIMIT %(max_messages)s)
-    UNION ALL
-    SELECT CASE WHEN differences IS NULL THEN 'survey_pending' ELSE 'survey_differs' END,
-        fingerprint, '', NULL, '', differences
-    FROM survey_comparison
-    WHERE case_id = c.id AND differences IS DISTINCT FROM '[]'
-        AND c.status <> ALL(%(being_handled)s)
-    UNION ALL
-    SELECT 'owner_' || (c.owner ->> 'state'), c.owner ->> 'answers', '',
-        (c.owner ->> 'answered_at')::timestamptz, c.owner ->> 'reason', NULL
-    WHERE c.owner ->> 'state' IN ('waiting', 'objected') AND c.status = ANY(%(being_handled)s)
+    {plugins}
 ) o
 WHERE c.id = ANY(%(case_ids)s) AND c.status <> ALL(%(ended)s)
 ORDER BY o.at, o.id
@@ -72,7 +68,8 @@ def list_by_case(
         "ended": list(ENDED),
         "max_messages": MAX_MESSAGES,
     }
-    for case_id, kind, key, by, at, text, aspects in run_planned(session, _OBJECTIONS, values):
+    query = _OBJECTIONS.format(plugins="".join(f"UNION ALL {each}" for each in PLUGIN_QUERIES))
+    for case_id, kind, key, by, at, text, aspects in run_planned(session, query, values):
         found[case_id].append(
             Objection(
                 objection_id=f"{kind}:{key}",

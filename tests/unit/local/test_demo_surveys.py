@@ -9,7 +9,7 @@ import pytest
 
 from deploy.local.demo.history.forms import CONTENT, Form, Site, case_types
 from deploy.local.demo.history.surveys import survey
-from services.cases.catalogue.permit import permit_of
+from services.cases.surveys.permit import permit_of
 from services.chassis.messages import Actor
 from services.documents.surveys.comparison import compare
 from services.documents.surveys.placed import place

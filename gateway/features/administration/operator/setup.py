@@ -10,10 +10,10 @@ from fastapi import Request, Response
 from gateway.features.administration.modules import available_modules, save_module_form
 from gateway.features.administration.own_utility import own_utility
 from gateway.features.administration.small_office import decision_types
+from gateway.platform.manifests import AdministrationGroup
 from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
-from gateway.ui.manifests import AdministrationGroup
 from gateway.ui.navigation import administration_for
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages

@@ -17,15 +17,9 @@ from services.cases.contract.operations.catalogue import (
 )
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm, OrderableWork
 from services.cases.contract.types.fees import ListedFee
-from services.cases.domain.fees import case_item, order_item
-from services.cases.store import (
-    case_types,
-    fees,
-    identity,
-    order_rules,
-    published_times,
-    utility_rules,
-)
+from services.cases.fees import charges
+from services.cases.fees.rules import case_item, order_item
+from services.cases.store import case_types, identity, order_rules, published_times, utility_rules
 from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
 
@@ -49,7 +43,7 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
         names = old_forms.by_type(old_forms.list_forms(session, utility))
         types = search(types, request.q, names)
     times = published_times.by_type(session, utility)
-    prices = fees.prices_at(session, utility, work.now)
+    prices = charges.prices_at(session, utility, work.now)
     summaries = (case_type.summary(work.now, chosen.opens_at) for case_type in types)
     items = [
         each.model_copy(
@@ -90,7 +84,7 @@ def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
         utility_rules.ensure_offered(session, utility, request.code)
         case_type = case_types.get_newest(session, utility, request.code, work.now)
         handling_time = published_times.by_type(session, utility).get(request.code)
-        fee = fees.prices_at(session, utility, work.now).get(case_item(request.code))
+        fee = charges.prices_at(session, utility, work.now).get(case_item(request.code))
     else:
         case_type = case_types.get_visible(session, utility, request.code, request.version)
     view = case_type.view(work.now, utility_rules.get(session, utility).opens_at)

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import completion_letter, on_behalf, records, step_records, surveys
+from services.cases.case import completion_letter, on_behalf, records, step_records
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
     ensure_confirmed,
-    ensure_survey_explained,
 )
 from services.cases.contract.completion_errors import (
     EmptyDelivery,
@@ -51,7 +50,6 @@ from services.cases.contract.types.completion import (
 )
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import CaseLink, PersonRef
-from services.cases.domain.as_built import has_approved_survey
 from services.cases.domain.deadlines import answer_within, local_day, remind_from
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
@@ -61,6 +59,7 @@ from services.cases.domain.withheld import shown_to
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import completion, documents, freezes, objections, orders
+from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
@@ -153,8 +152,6 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     facts = {"label": item.label, "document_ids": request.document_ids}
     case.apply("deliver_item", facts=facts)
     case.update_waiting_on()
-    if item.kind == SURVEY_KIND:
-        surveys.refresh_comparison(case)
     looked_at = item.status in {"returned", "approved"}
     record = None
     if case.registered and request.text:  # a letter's text is an entry, which can be shielded
@@ -184,7 +181,6 @@ def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
     if not item.is_unseen or case.context.documentation_sent:
         raise ActionNotOpen(action="deliver_item", status=case.row.status, reason="looked_at")
     completion.remove_file(work.session, case.row.id, request.document_id)
-    surveys.refresh_comparison(case)
     case.note("take_back_file", {"label": item.label})
     case.emit(FileTakenBack, item=item.item, document_id=request.document_id)
     return case.after_approval.checklist()
@@ -265,7 +261,6 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     if not request.text and needs_reinspection(orders.list_of_case(work.session, row.id)):
         raise InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
     row.started_at = row.started_at or start_of_day(completed_on)
-    surveys.refresh_comparison(case)  # the case may have been decided again since the delivery
     owed, row.due_at = case.after_approval.checklist().owed, None
     if owed and terms:
         _set_deadline(case, documentation_due(completed_on, today, terms))
@@ -346,7 +341,6 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
         DocumentationApproved,
         reason=request.reason,
         record=records.of_step(case.last_step),
-        has_as_built=has_approved_survey(case.after_approval.checklist()),
     )
     completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)

@@ -230,6 +230,8 @@ class CaseView(CaseRow):
     """The earlier case whose work this case takes over."""
     follows: CaseLink | None = None
     """The case that the form refers to, if the caller may see it."""
+    ex_officio: bool = False
+    """Whether the utility started the case itself, as it does a repair order."""
     owner: OwnerView | None = None
     """None if the case does not involve the owner."""
     repair: RepairOrder | None = None

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from services.cases.appeals.steps import resume_on_appealed_case
-from services.cases.case import completion_letter, on_behalf, records, repair_orders, surveys
+from services.cases.case import completion_letter, on_behalf, records
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
     ensure_confirmed,
-    ensure_survey_explained,
 )
 from services.cases.contract.errors import BadExtension
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
@@ -26,11 +25,14 @@ from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW
-from services.cases.domain.transitions.base import APPROVED, IN_FORCE
+from services.cases.domain.transitions.base import APPROVED
 from services.cases.domain.transitions.ending import ANSWERED
 from services.cases.domain.water import Water
+from services.cases.fees import charges
+from services.cases.meters.warnings import about_meters
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import cases, clocks, completion, fees, orders
+from services.cases.store import cases, clocks, completion, orders
+from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
@@ -60,7 +62,6 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         record=records.of_step(case.last_step),
     )
     completion_letter.order(case, closed_by=work.actor.name)
-    repair_orders.close_answered(case)
     LockedOrder.end_all(case, request.reason)
     return case.view()
 
@@ -93,7 +94,7 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
         seen=request.seen,
         confirmed_objections=request.confirmed_objections,
         sure=request.sure,
-        check_meters=request.check_meters,
+        doubts={"meter_in_doubt": request.check_meters and bool(about_meters(case))},
         reason=request.reason,
     )
     if case.row.status == "closed":
@@ -115,10 +116,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     if not outcome:
         case.set_decision_aside()
         resume_on_appealed_case(case)
-    elif outcome in IN_FORCE:
-        surveys.refresh_comparison(case)
     case.emit(CaseReopened, reason=request.reason, record=records.of_step(case.last_step))
-    repair_orders.reopen_answered(case)
     return case.view()
 
 
@@ -140,9 +138,8 @@ def reopen_notice(request: ReopenNotice, work: Work) -> CaseView:
         CaseReopened,
         reason=request.reason,
         acceptance_undone=True,
-        fee_credited=fees.credit_case(work, case.row, request.reason),
+        fee_credited=charges.credit_case(work, case.row, request.reason),
     )
-    repair_orders.reopen_answered(case)
     take_if_unassigned(case)
     LockedOrder.end_all(case, request.reason)
     return case.view()

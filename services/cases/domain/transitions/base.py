@@ -10,6 +10,8 @@ from services.cases.contract.types.enums import Status
 TypeLifecycle = Literal["decision", "notice", "statement", "appeal"]
 """Names by which a case type selects its lifecycle."""
 LifecycleName = Literal[TypeLifecycle, "repair"]
+EX_OFFICIO: frozenset[LifecycleName] = frozenset({"repair"})
+"""The lifecycles of cases that the utility starts itself, without an application."""
 By = Literal["firm", "staff", "system"]
 Clock = Literal["untouched", "start", "pause", "reset", "resume", "release", "stop"]
 """A transition's effect on the processing clock.

@@ -33,14 +33,15 @@ from services.cases.contract.types.drafts import (
 )
 from services.cases.contract.types.forms import CheckView
 from services.cases.domain.draft_history import form_before, form_on_page, group_into_versions
-from services.cases.domain.fees import case_item
 from services.cases.domain.merging import merge
 from services.cases.domain.submissions import without_files
 from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.store import find_duplicates
 from services.cases.drafts.withdrawal import withdraw
+from services.cases.fees import charges
+from services.cases.fees.rules import case_item
 from services.cases.model import DraftChange
-from services.cases.store import case_types, documents, drafts, fees
+from services.cases.store import case_types, documents, drafts
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
@@ -187,7 +188,7 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
     incomplete = {problem.step for problem in problems}
     steps = [step.key for step in case.type.definition.steps]
     is_draft = case.row.status == "draft"
-    prices = fees.prices_for(work.session, case.row, work.now) if is_draft else {}
+    prices = charges.prices_for(work.session, case.row, work.now) if is_draft else {}
     return CheckView(
         complete=not problems,
         problems=problems,

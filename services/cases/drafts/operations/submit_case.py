@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import answer_warnings, owner_links
+from services.cases.case import answer_warnings
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.contract.errors import FormIncomplete
@@ -47,7 +47,6 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         submissions.add(work, row)
         case.emit(CaseSubmitted, document_ids=list(attached))  # only for the audit log
         filenames = {document_id: file.filename for document_id, file in files.items()}
-        owner_links.expect_confirmation(case)
         receive(case, filenames, by=Actor.system("cases", row.utility))
         if row.intake_rules is None:
             return case.view(same_related=True)

@@ -52,14 +52,15 @@ from services.cases.contract.types.orders import (
     OrderView,
 )
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.fees import order_item
 from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
 from services.cases.domain.withheld import restore_withheld
+from services.cases.fees import charges
+from services.cases.fees.rules import order_item
 from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
 from services.cases.orders.turn_ons import TurnOn
-from services.cases.store import fees, order_rules, orders
+from services.cases.store import order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -173,7 +174,7 @@ def list_order_days(request: ListOrderDays, work: Work) -> OrderDays:
     book = OrderBook(work, rules, zone=case.row.zone or "", kind=request.kind)
     first = max(request.from_ or book.earliest, book.earliest)
     days = book.days(first, request.to or first + DEFAULT_PERIOD)
-    prices = fees.prices_for(work.session, case.row, work.now)
+    prices = charges.prices_for(work.session, case.row, work.now)
     fee, wasted = prices.get(order_item(request.kind)), prices.get(WASTED_TRIP)
     return OrderDays(items=days, earliest=book.earliest, fee=fee, wasted_trip_fee=wasted)
 
@@ -189,7 +190,9 @@ def get_order(request: GetOrder, work: Work) -> OrderView:
     """Return an order. Raises OrderNotFound."""
     row = orders.get(work, request.order_id)
     view = VisibleOrder(work, row, order_rules.get(work.session, row.utility)).view()
-    prices = fees.prices_for(work.session, work.session.get_one(Case, row.case_id), row.created_at)
+    prices = charges.prices_for(
+        work.session, work.session.get_one(Case, row.case_id), row.created_at
+    )
     return view.model_copy(update={"fee": prices.get(order_item(row.kind))})
 
 

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from services.cases.contract.types.enums import Status
 from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.domain.transitions.base import EX_OFFICIO
 from services.cases.model import Case, CaseHistory, HandlingRound
 from services.cases.store import case_types, cases, clocks, handling_rounds
 
@@ -26,7 +27,7 @@ def list_outdated(session: Session, utility: str, since: datetime) -> Sequence[s
         Case.utility == utility,
         Case.submitted_at.is_not(None),
         Case.updated_at > since,
-        Case.lifecycle != "repair",
+        Case.lifecycle.not_in(EX_OFFICIO),
         or_(
             is_open != Case.status.in_(BEING_HANDLED),
             is_paused != (Case.status == "information_requested"),

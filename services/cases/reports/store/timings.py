@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 from services.cases.contract.types.reports import CaseTiming
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import ENDED, UNANSWERED
+from services.cases.fees import charges
 from services.cases.model import Case, HandlingRound
-from services.cases.store import fees
 from services.cases.store.access import visible
 from services.chassis.db.work import Work
 
@@ -42,7 +42,7 @@ def of_cases(work: Work, case_ids: Sequence[str]) -> dict[str, CaseTiming]:
     rounds = select(HandlingRound).where(HandlingRound.case_id.in_(case_ids))
     latest = {row.case_id: row for row in session.scalars(rounds.order_by(HandlingRound.sequence))}
     ended_at = _ended_at(session, [case.id for case in found if case.status in ENDED])
-    timings, charged = {}, fees.charged(work, case_ids)
+    timings, charged = {}, charges.charged(work, case_ids)
     for case in found:
         timing = _of_round(latest[case.id], today) if case.id in latest else CaseTiming()
         decided_at = case.decision.decided_at if case.decision else None

@@ -15,9 +15,10 @@ from services.cases.contract.operations.reading import (
 from services.cases.contract.types.case import CasePage, CaseView, MatchedAnswer, Timeline
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import shown_to, withheld_from
+from services.cases.fees import charges
 from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
-from services.cases.store import case_types, cases, documents, fees, previous_firms, search
+from services.cases.store import case_types, cases, documents, previous_firms, search
 from services.chassis.db import audit
 from services.chassis.db.work import Work, autocommit
 
@@ -51,11 +52,11 @@ def _view(work: Work, case_id: str) -> CaseView:
         return shown_to(work.actor, previous.withheld, previous.view())
     view = VisibleCase(work, row).view()
     if row.is_registered and work.actor.audience == "operator":
-        fee = fees.of_case(work.session, row)
+        fee = charges.of_case(work.session, row)
         view = view.model_copy(update={"listed_fee_ore": fee.total_ore if fee else 0})
     if row.status in {"draft", *BEING_HANDLED}:
         return view
-    return view.model_copy(update={"charged_ore": fees.charged(work, [row.id]).get(row.id, 0)})
+    return view.model_copy(update={"charged_ore": charges.charged(work, [row.id]).get(row.id, 0)})
 
 
 @autocommit

@@ -7,7 +7,9 @@ from typing import Any
 
 from services.cases.case import records
 from services.cases.case.locked import LockedCase
+from services.cases.case.locked_draft import LockedDraft
 from services.cases.catalogue.receipt import format_answer
+from services.cases.catalogue.registered_answers import as_client, with_answers
 from services.cases.contract.errors import ActionNotOpen, InvalidForm
 from services.cases.contract.events.life import RegistrationCorrected
 from services.cases.contract.operations.staff_cases import (
@@ -21,10 +23,10 @@ from services.cases.contract.types.parties import ClientView
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.drafts.receiving import lock_followed_case, receive, refer
+from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.withdrawal import withdraw
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.staff_cases import registering
-from services.cases.store import identity, submissions, zones
+from services.cases.store import case_types, identity, submissions, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
@@ -43,13 +45,14 @@ def register_case(request: RegisterCase, work: Work) -> CaseView:
     if not today - MAX_AGE <= request.received_on <= today:
         raise InvalidRequest(errors=[FieldError(field="received_on", code="received_on_range")])
     person = request.name, request.postal_address
-    case = registering.begin(work, request.type, *person, request.values)
+    case_type = case_types.get_newest(work.session, work.actor.utility, request.type, work.now)
+    case = LockedDraft.begin_for_person(work, case_type, *person, request.values)
     row = case.row
     row.status, row.channel = "submitted", request.channel
     row.submitted_at = start_of_day(request.received_on)
     case.note("register", {"received_on": request.received_on.isoformat()})
     if request.within_area:
-        registering.ensure_within_area(case)
+        _ensure_within_area(case)
     _ensure_reference_holds(case)
     submissions.add(work, row).at = row.submitted_at
     receive(case, {}, by=Actor.system("cases", row.utility))
@@ -84,8 +87,8 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
         raise ActionNotOpen(action="correct_registration", status=row.status, reason="has_firm")
     details = {"name": request.name, "address": request.postal_address}
     row.addressee = person.model_copy(update={k: v for k, v in details.items() if v})
-    renamed = registering.as_client(case.type, row.addressee) if row.addressee != person else {}
-    form = registering.with_answers(case.type, before, renamed | request.values)
+    renamed = as_client(case.type, row.addressee) if row.addressee != person else {}
+    form = with_answers(case.type, before, renamed | request.values)
     changed = [name for name in case.type.fields if form.get(name) != before.get(name)]
     rows = _changes(case, person, form, [name for name in changed if name not in renamed])
     if not rows:
@@ -94,9 +97,8 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
         raise InvalidForm(errors=[FieldError(field=x, code="answer_decided") for x in fixed])
     if case.type.case_field in changed and case.find_followed_case():
         raise InvalidForm(errors=[FieldError(field=case.type.case_field, code="reference_fixed")])
-    zone, owner = _zone_of_property(case), row.owner
+    zone = _zone_of_property(case)
     case.set_form(form)
-    row.owner = owner  # the person is the same, so their link and any objection remain
     step = case.note("correct_registration", {"reason": request.reason}, internal=True)
     record = records.of_step(step, rows=rows)
     submissions.add(work, row, corrects=True)
@@ -135,7 +137,7 @@ def _zone_of_property(case: LockedCase) -> str:
 def _follow_property(case: LockedCase, zone_before: str, *, within_area: bool) -> None:
     """Move the case to the corrected property's zone, unless a person or a rule chose its own."""
     if within_area:
-        registering.ensure_within_area(case)
+        _ensure_within_area(case)
     if case.row.zone == zone_before != (zone := _zone_of_property(case)):
         case.route(zone)
         LockedOrder.route_all(case)
@@ -146,3 +148,10 @@ def cancel_registration(request: CancelRegistration, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     withdraw(case, "cancel_registration", request.reason)
     return case.view()
+
+
+def _ensure_within_area(case: LockedCase) -> None:
+    """Raise InvalidForm for each property that the utility does not serve."""
+    if outside := find_outside(case):
+        errors = [FieldError(field=x.field, code=x.code, facts=x.facts) for x in outside]
+        raise InvalidForm(errors=errors)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from services.cases.case import owner_links, surveys
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.letter_texts import replace_document
@@ -13,17 +12,8 @@ from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.deficiencies import letter as deficiency_letters
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import answer_within
-from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.model import Letter
-from services.cases.store import (
-    cases,
-    completion,
-    documents,
-    freezes,
-    identity,
-    letters,
-    survey_comparisons,
-)
+from services.cases.store import cases, completion, documents, freezes, identity, letters
 from services.chassis.db.work import Work
 from services.documents.contract.events import (
     DecisionUnopened,
@@ -32,7 +22,6 @@ from services.documents.contract.events import (
     DocumentRejected,
     DocumentUploaded,
     LetterIssued,
-    SurveyCompared,
 )
 
 
@@ -48,16 +37,7 @@ def on_document_accepted(event: DocumentAccepted, work: Work) -> None:
     documents.upsert_from_event(work, event, "accepted", media_type=event.media_type)
     if row is not None:
         intake.accept_if_ready(work, row)
-        if row.status in IN_FORCE:
-            surveys.refresh_comparison(LockedCase(work, row))
-
-
-def on_survey_compared(event: SurveyCompared, work: Work) -> None:
-    """Store a survey's differences, unless its files or the permit have changed since."""
-    cases.lock_for_event(work.session, event.case_id, work.actor.utility)
-    stored = survey_comparisons.lock(work.session, event.case_id)
-    if stored and stored.fingerprint == event.fingerprint:
-        stored.differences = event.differences
+        LockedCase(work, row).notify_plugins(event)
 
 
 def on_document_rejected(event: DocumentRejected, work: Work) -> None:
@@ -72,8 +52,9 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
         return
     intake.accept_if_ready(work, row)  # never accepts: it leaves the notice to a caseworker
     case, document_id = LockedCase(work, row), event.document_id
-    if completion.remove_file(work.session, row.id, document_id):
-        surveys.refresh_comparison(case)
+    was_delivered = completion.remove_file(work.session, row.id, document_id)
+    case.notify_plugins(event)
+    if was_delivered:
         case.update_waiting_on()
         case.note("reject_document", {"filename": event.filename, "reason": event.reason})
         return
@@ -167,8 +148,7 @@ def on_letter_issued(event: LetterIssued, work: Work) -> None:
     facts = {"letter": event.letter, "document_id": event.document_id, "title": event.title}
     case = LockedCase(work, row)
     case.note("issue_letter", facts)
-    if event.letter in owner_links.ANNOUNCED_LETTERS:
-        owner_links.announce_letter(case)
+    case.notify_plugins(event)
 
 
 def on_decision_unopened(event: DecisionUnopened, work: Work) -> None:

@@ -11,9 +11,9 @@ from services.cases.contract.operations.drafts import CheckCase, SubmitCase, Wit
 from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.forms import AnswerWarning
+from services.cases.meters.reports import select_reports
 from services.cases.model import Case
 from services.cases.model.case_indexes import METER_FIELDS
-from services.cases.store.meters import select_reports
 from services.chassis.db.transaction import begin
 from tests.storage.cases.case_rules.test_acceptance import submit_scanned, switch
 from tests.storage.cases.driver import Driver

@@ -111,6 +111,7 @@ case:
   firm: Firm
   properties: Property
   caseworker: Caseworker
+  addressee: Owner
   nobody_yet: Unassigned
   zone: Zone and contact
   sent_in: Submitted information

@@ -111,6 +111,7 @@ case:
   firm: Foretak
   properties: Eiendom
   caseworker: Saksbehandler
+  addressee: Eier
   nobody_yet: Ingen saksbehandler
   zone: Sone og kontakt
   sent_in: Det som er sendt inn

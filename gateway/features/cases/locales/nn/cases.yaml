@@ -111,6 +111,7 @@ case:
   firm: Føretak
   properties: Eigedom
   caseworker: Saksbehandlar
+  addressee: Eigar
   nobody_yet: Ingen saksbehandlar
   zone: Sone og kontakt
   sent_in: Det som er sendt inn

@@ -32,33 +32,6 @@ register_case:
   correct_submit: Save the correction
   internal: Only staff can read it.
   cancel_words: For a case that was registered twice or by mistake. No fee is charged, and its waiting letters are not to be sent.
-repair:
-  new: Give notice of a repair order
-  lead: The owner first gets an advance notice, with time to comment.
-  kind: The order concerns
-  kinds:
-    leak: A leak
-    separation: Separation
-    meter: A water meter
-    separator: A separator
-    other: Something else
-  description: What is wrong?
-  description_help: This text is in the letter to the owner.
-  respond_by: Deadline for comments
-  name: The owner's name
-  link_too: Fill in below if the owner should also get a link.
-  send_notice: Give advance notice
-  approver_orders: An approver can issue the order. The case enters the queue when the deadline has passed.
-  closes: The case closes when the plumber's notice is accepted.
-  incident: Following incident {reference}.
-  issue: Write the order
-  again: New order with a new deadline
-  text: What must be done, and why?
-  legal_basis: Legal basis
-  repair_by: Deadline for the repair
-  early: The deadline for comments has not passed
-  early_reason: The owner has commented, or the case cannot wait
-  send_order: Issue the order
 field:
   received_on_range: Choose today or a day in the past year.
   received_ahead: The day of receipt cannot be after today.

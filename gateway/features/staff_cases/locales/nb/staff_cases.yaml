@@ -32,33 +32,6 @@ register_case:
   correct_submit: Lagre rettingen
   internal: Bare ansatte kan lese det.
   cancel_words: For en sak som er registrert to ganger eller ved en feil. Det blir ikke gebyr, og brevene som venter, skal ikke sendes.
-repair:
-  new: Varsle om pålegg
-  lead: Eieren får først et forhåndsvarsel, med frist til å uttale seg.
-  kind: Pålegget gjelder
-  kinds:
-    leak: Lekkasje
-    separation: Separering
-    meter: Vannmåler
-    separator: Utskiller
-    other: Annet
-  description: Hva er feil?
-  description_help: Teksten står i brevet til eieren.
-  respond_by: Frist for å uttale seg
-  name: Eierens navn
-  link_too: Fyll ut nedenfor hvis eieren også skal få en lenke.
-  send_notice: Gi forhåndsvarsel
-  approver_orders: En godkjenner kan gi pålegget. Saken kommer i køen når fristen er ute.
-  closes: Saken avsluttes når rørleggerens melding er tatt til etterretning.
-  incident: Etter hendelse {reference}.
-  issue: Skriv pålegget
-  again: Nytt pålegg med ny frist
-  text: Hva skal gjøres, og hvorfor?
-  legal_basis: Hjemmel
-  repair_by: Frist for utbedring
-  early: Fristen for å uttale seg er ikke ute
-  early_reason: Eieren har uttalt seg, eller saken kan ikke vente
-  send_order: Gi pålegg
 field:
   received_on_range: Velg i dag eller en dag det siste året.
   received_ahead: Mottaksdagen kan ikke være etter i dag.

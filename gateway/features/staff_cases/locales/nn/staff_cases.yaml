@@ -32,33 +32,6 @@ register_case:
   correct_submit: Lagre rettinga
   internal: Berre tilsette kan lese det.
   cancel_words: For ei sak som er registrert to gonger eller ved ein feil. Det blir ikkje gebyr, og breva som ventar, skal ikkje sendast.
-repair:
-  new: Varsle om pålegg
-  lead: Eigaren får først eit førehandsvarsel, med frist til å uttale seg.
-  kind: Pålegget gjeld
-  kinds:
-    leak: Lekkasje
-    separation: Separering
-    meter: Vassmålar
-    separator: Utskiljar
-    other: Anna
-  description: Kva er feil?
-  description_help: Teksten står i brevet til eigaren.
-  respond_by: Frist for å uttale seg
-  name: Namnet på eigaren
-  link_too: Fyll ut nedanfor om eigaren også skal få ei lenkje.
-  send_notice: Gi førehandsvarsel
-  approver_orders: Ein godkjennar kan gi pålegget. Saka kjem i køen når fristen er ute.
-  closes: Saka blir avslutta når meldinga frå røyrleggjaren er teken til etterretning.
-  incident: Etter hending {reference}.
-  issue: Skriv pålegget
-  again: Nytt pålegg med ny frist
-  text: Kva skal gjerast, og kvifor?
-  legal_basis: Heimel
-  repair_by: Frist for utbetring
-  early: Fristen for å uttale seg er ikkje ute
-  early_reason: Eigaren har uttalt seg, eller saka kan ikkje vente
-  send_order: Gi pålegg
 field:
   received_on_range: Vel i dag eller ein dag det siste året.
   received_ahead: Mottaksdagen kan ikkje vere etter i dag.

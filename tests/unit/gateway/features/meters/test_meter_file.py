@@ -9,7 +9,7 @@ import openpyxl
 import pytest
 
 from gateway.features.meters.meter_file import read_meter_file
-from services.cases.domain.meters import decimal_marks, read_meter
+from services.cases.meters.rules import decimal_marks, read_meter
 from services.chassis.messages import InvalidRequest
 from services.chassis.messages.tables import TableOptions
 

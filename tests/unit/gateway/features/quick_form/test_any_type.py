@@ -24,7 +24,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.drafts import PrefilledAnswers
 from services.cases.contract.types.forms import CheckView
-from services.cases.domain.fees import with_vat
+from services.cases.fees.rules import with_vat
 from services.chassis import clock
 from tests.support.documentation import example
 from tests.unit.gateway.bus import Bus

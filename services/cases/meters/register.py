@@ -8,8 +8,8 @@ from collections.abc import Collection, Iterable
 from sqlalchemy import ColumnElement, delete, func, select, text
 from sqlalchemy.orm import Session
 
-from services.cases.domain.meters import MeterRow, place_of
-from services.cases.model.meters import Meter
+from services.cases.meters.model import Meter
+from services.cases.meters.rules import MeterRow, place_of
 from services.chassis.norway import Property
 
 _PUT = text("""

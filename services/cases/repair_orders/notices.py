@@ -9,7 +9,8 @@ from services.cases.contract.case_numbers import full_number
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case
-from services.cases.store import cases, repair_orders
+from services.cases.repair_orders import store
+from services.cases.store import cases
 from services.chassis.db.work import Work
 
 _REASONS = {
@@ -29,7 +30,7 @@ def close_answered(notice: LockedCase) -> None:
     if "order_number" not in row.form or is_refused:
         return
     number, kind = full_number(str(row.form["order_number"])), row.form.get("order_kind")
-    there = repair_orders.lock_on(work.session, row.utility, notice.type.properties(row.form))
+    there = store.lock_on(work.session, row.utility, notice.type.properties(row.form))
     there = [each for each in there if each.work_status != "closed"]
     found = [x for x in there if (x.number == number if number else x.form["order_kind"] == kind)]
     if len(found) == 1:

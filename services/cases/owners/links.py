@@ -8,7 +8,7 @@ from datetime import timedelta
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.owners import OwnerLinkIssued
 from services.cases.domain.owner import Owner
-from services.cases.model.owner_links import OwnerLink
+from services.cases.owners.model import OwnerLink
 from services.cases.store import identity, utility_rules
 from services.chassis.keyed_hash import keyed_hash
 from services.chassis.seal import seal

@@ -1,4 +1,4 @@
-"""The format of a feature's `feature.yaml`: its menu entries, manual chapters and help links.
+"""The format of a feature's `feature.yaml`: its menu entries, page parts, modules and help.
 
 Entries of all features are ordered by `position`.
 """
@@ -17,6 +17,17 @@ from services.chassis.messages.modules import Module
 from services.identity.contract.types.enums import StaffRole
 
 AdministrationGroup = Literal["casework", "content", "access", "fees", "integrations", "portal"]
+Slot = Literal[
+    "contractor_status",  # inside the status box of a firm's case page
+    "contractor_main",  # below that box; not refreshed, so it can hold a form
+    "operator_status",  # inside the status box of the staff case page, and in the queue's preview
+    "operator_task",  # below that box; not refreshed
+    "operator_side",
+    "operator_documentation",  # above the final documentation
+    "facts",  # entries of the definition list, on both portals
+    "objection",  # an objection, as `each`, that has `aspects`
+    "receipt",
+]
 
 
 class MenuEntry(Message):
@@ -60,11 +71,24 @@ class ChapterEntry(Message):
     """The module without which the chapter is left out of the contents."""
 
 
+class CasePart(Message):
+    """A template that is included in a slot, with the page's context."""
+
+    slot: Slot
+    template: str
+    position: int
+
+
 class Manifest(Message):
     """One `feature.yaml`."""
 
     menu: list[MenuEntry] = []
     administration: list[AdministrationEntry] = []
+    case_page: list[CasePart] = []
+    modules: dict[Module, list[str]] = {}
+    """The path patterns that each module closes when it is off."""
+    always_open: list[str] = []
+    """Exceptions to `modules`, such as unsubscribe links."""
     chapters: list[ChapterEntry] = []
     help: dict[Portal, dict[str, str]] = {}
     """The section that explains each route, as `slug#fragment` of the bokmål heading."""
@@ -75,3 +99,10 @@ def manifests() -> list[Manifest]:
     """Read the manifests of all features."""
     files = sorted(GATEWAY.glob("features/*/feature.yaml"))
     return [Manifest.model_validate(yaml.safe_load(file.read_text("utf-8"))) for file in files]
+
+
+@cache
+def parts_in(slot: Slot) -> list[str]:
+    """Return the templates that the features have put in a slot."""
+    parts = [part for each in manifests() for part in each.case_page if part.slot == slot]
+    return [part.template for part in sorted(parts, key=lambda part: part.position)]

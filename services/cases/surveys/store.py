@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from services.cases.model import Case, SurveyComparison
+from services.cases.model import Case
+from services.cases.surveys.model import SurveyComparison
 from services.chassis.db.work import Work
 
 BATCH_SIZE = 20

@@ -15,9 +15,10 @@ from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.fees import WASTED_TRIP, Fee, ListedFee
 from services.cases.contract.types.parties import FirmRef
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
 from services.cases.domain.statuses import UNANSWERED
-from services.cases.model import Case, CaseHistory, FeeLine, WorkOrder
+from services.cases.fees.model import FeeLine
+from services.cases.fees.rules import WASTED_TRIP_TITLE, case_item, order_item, with_vat
+from services.cases.model import Case, CaseHistory, WorkOrder
 from services.cases.model.read_models import current_firm
 from services.cases.store import case_types
 from services.chassis.db.planned import run_planned

@@ -4,23 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.case.locked import LockedCase
-from services.cases.case.locked_draft import LockedDraft
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.errors import InvalidForm
-from services.cases.contract.types.parties import NO_FIRM, ClientView
-from services.cases.drafts.service_area import find_outside
-from services.cases.store import case_types
-from services.chassis.db.work import Work
+from services.cases.contract.types.parties import ClientView
 from services.chassis.messages import FieldError
-
-
-def begin(work: Work, code: str, name: str, address: str, values: dict[str, Any]) -> LockedDraft:
-    """Create a person's case. Raises NoSuchCaseType, InvalidForm."""
-    case_type = case_types.get_newest(work.session, work.actor.utility, code, work.now)
-    person = ClientView(kind="person", name=name, address=address)
-    form = with_answers(case_type, {}, as_client(case_type, person) | values)
-    return LockedDraft.begin(work, case_type, NO_FIRM, form=form, addressee=person)
 
 
 def as_client(case_type: CaseType, person: ClientView) -> dict[str, Any]:
@@ -41,10 +28,3 @@ def with_answers(
     if place and place.required and place.name not in form:
         raise InvalidForm(errors=[FieldError(field=place.name, code="required")])
     return case_type.visible(form)
-
-
-def ensure_within_area(case: LockedCase) -> None:
-    """Raise InvalidForm for each property that the utility does not serve."""
-    if outside := find_outside(case):
-        errors = [FieldError(field=x.field, code=x.code, facts=x.facts) for x in outside]
-        raise InvalidForm(errors=errors)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date, timedelta
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.objections import ensure_confirmed
 from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.errors import ActionNotOpen
@@ -16,10 +17,10 @@ from services.cases.contract.types.owners import RepairOrder
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import appeal_until, local_day
 from services.cases.domain.owner import Owner
-from services.cases.staff_cases import registering
-from services.cases.store import cases, identity, zones
+from services.cases.store import case_types, cases, identity, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.norway import end_of_day
 
 REPAIR_TITLE: Texts = {
     "nb": "Pålegg om utbedring",
@@ -39,7 +40,10 @@ def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
         "description": request.description,
     }
     person = request.name, request.postal_address
-    case = registering.begin(work, statutory_types().repair_notice, *person, values)
+    case_type = case_types.get_newest(
+        work.session, work.actor.utility, statutory_types().repair_notice, work.now
+    )
+    case = LockedDraft.begin_for_person(work, case_type, *person, values)
     row = case.row
     row.lifecycle, row.status, row.case_class = "repair", "in_progress", "application"
     row.type_title, row.type_text = REPAIR_TITLE, " ".join(REPAIR_TITLE.values())
@@ -78,6 +82,7 @@ def _ensure_ahead(work: Work, field: str, day: date) -> None:
 
 def _send_letter(case: LockedCase, action: str, repair: RepairOrder) -> CaseView:
     case.row.repair, actor, terms = repair, case.actor, case.type.definition
+    case.row.expected_by = end_of_day(repair.repair_by or repair.respond_by)
     case.update_waiting_on()
     case.note(action, {})
     case.emit(

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import surveys
 from services.cases.case.guarded import GuardedCase
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
-from services.cases.domain.as_built import list_files
 from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
 from services.cases.model import Case
 from services.cases.store import cases
+from services.cases.surveys import comparison
+from services.cases.surveys.rules import list_files
 from services.chassis.db.work import Work
 from services.chassis.messages.as_built import AsBuiltBasis
 
@@ -25,7 +25,7 @@ def get_as_built_basis(request: GetAsBuiltBasis, work: Work) -> AsBuiltBasis:
         type=row.type,
         properties=[each.line for each in case.type.properties(row.form)],
         firm_name=row.firm.name,
-        permit=surveys.current_permit(case),
+        permit=comparison.current_permit(case),
         files=list_files(case.after_approval.checklist(), only_approved=approved_at is not None),
         approved_at=approved_at,
     )

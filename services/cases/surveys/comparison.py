@@ -9,12 +9,14 @@ from datetime import timedelta
 from hashlib import sha256
 
 from services.cases.case.guarded import GuardedCase
-from services.cases.catalogue.permit import permit_of, revised_aspects
 from services.cases.contract.events.surveys import SurveyComparisonRequested
-from services.cases.domain.as_built import list_files
 from services.cases.domain.transitions.base import APPROVED, IN_FORCE
-from services.cases.model import Case, SurveyComparison
-from services.cases.store import cases, documents, survey_comparisons
+from services.cases.model import Case
+from services.cases.store import cases, documents
+from services.cases.surveys import store
+from services.cases.surveys.model import SurveyComparison
+from services.cases.surveys.permit import permit_of, revised_aspects
+from services.cases.surveys.rules import list_files
 from services.chassis.messages.as_built import Permit, PermitAspect
 
 RETRY_AFTER = timedelta(minutes=5)
@@ -46,7 +48,7 @@ def refresh_comparison(case: GuardedCase) -> None:
     work, row = case.work, case.row
     files = list_files(case.after_approval.checklist(), only_approved=False)
     ids = [each.document_id for each in files if each.role == "survey"]
-    stored = survey_comparisons.lock(work.session, row.id)
+    stored = store.lock(work.session, row.id)
     if not ids:
         if stored:
             work.session.delete(stored)

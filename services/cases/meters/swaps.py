@@ -15,12 +15,13 @@ from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.feed import ChangeType
 from services.cases.contract.types.meters import MeterSwapView
-from services.cases.domain.meters import MeterRow, meter_key, place_of
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED, BUILDING
+from services.cases.meters import register
+from services.cases.meters.model import MeterSwap
+from services.cases.meters.rules import MeterRow, meter_key, place_of
 from services.cases.model import Case
-from services.cases.model.meters import MeterSwap
-from services.cases.store import identity, meter_register
+from services.cases.store import identity
 from services.chassis.ids import new_id
 
 
@@ -95,8 +96,8 @@ def _register(session: Session, utility: str, swap: MeterSwapView) -> dict[str, 
     A mistyped number must not remove or move a meter that is in use somewhere else. An address
     that was never imported is left out: one known meter would make its neighbours look wrong.
     """
-    meter_register.lock(session, utility)
-    if not meter_register.list_at(session, utility, swap.property):
+    register.lock(session, utility)
+    if not register.list_at(session, utility, swap.property):
         return {}
     at: dict[str, Any] = place_of(swap.property)
     meters = (
@@ -115,17 +116,17 @@ def _register(session: Session, utility: str, swap: MeterSwapView) -> dict[str, 
         for number, reading, removed_on in meters
         if (key := meter_key(number))
     }
-    before = meter_register.find(session, utility, list(rows))
+    before = register.find(session, utility, list(rows))
     for key, meter in before.items():
         if not (meter.removed_on or meter.is_at(**at)):
             del rows[key]
-    meter_register.put(session, utility, rows.values())
+    register.put(session, utility, rows.values())
     return {key: before[key].model_dump(mode="json") if key in before else None for key in rows}
 
 
 def _reverse(session: Session, swap: MeterSwap) -> MeterSwapView:
-    meter_register.lock(session, swap.utility)
-    meter_register.remove(session, swap.utility, list(swap.replaced))
+    register.lock(session, swap.utility)
+    register.remove(session, swap.utility, list(swap.replaced))
     restored = [MeterRow.model_validate(each) for each in swap.replaced.values() if each]
-    meter_register.put(session, swap.utility, restored)
+    register.put(session, swap.utility, restored)
     return swap.line.model_copy(update={"swap_id": new_id(), "reverses": swap.line.swap_id})

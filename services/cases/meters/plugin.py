@@ -1,0 +1,29 @@
+"""The meter work that a case reports."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.case.locked import LockedCase
+from services.cases.case.plugins import Change, Plugin, RuleVerdict
+from services.cases.contract.types.forms import AnswerWarning
+from services.cases.meters import swaps
+from services.cases.meters.warnings import about_meters
+
+
+class Meters(Plugin):
+    """Questions doubtful meter numbers, and records a swap when its case closes."""
+
+    def on_transition(self, case: LockedCase, change: Change) -> None:
+        if (change.before == "closed") != (case.row.status == "closed"):
+            swaps.follow_status(case, change.before)
+
+    def view_fields(self, case: GuardedCase) -> dict[str, Any]:
+        return {"meter_warnings": [] if case.by_firm else about_meters(case)}
+
+    def warnings(self, case: GuardedCase) -> list[AnswerWarning]:
+        return about_meters(case)
+
+    def rule_verdict(self, case: GuardedCase) -> RuleVerdict:
+        return "refuse" if about_meters(case) else "allow"

@@ -1,0 +1,1 @@
+"""Repair orders (pålegg), and the plumbers' notices that fulfil them."""

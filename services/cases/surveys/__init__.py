@@ -1,0 +1,1 @@
+"""The comparison of a delivered survey with the case's permit."""

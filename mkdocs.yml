@@ -84,7 +84,8 @@ nav:
       - Rules and opinions: behaviour/rules.md
       - Wording of letters and messages: wording.md
       - Fees: fees.md
-      - Owners and repair orders: owners.md
+      - The owner's confirmation: owners.md
+      - Repair orders: repair-orders.md
       - The meter register: meters.md
       - Map layers: map-layers.md
       - Publishing: behaviour/publishing.md

@@ -27,6 +27,8 @@ Slot = Literal[
     "facts",  # entries of the definition list, on both portals
     "objection",  # an objection, as `each`, that has `aspects`
     "receipt",
+    "draft",  # above each step of the form, and above its summary
+    "no_hits",  # below a firm's search without hits, whose text is `q`
 ]
 
 

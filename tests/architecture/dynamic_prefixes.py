@@ -115,6 +115,8 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "blocks.": "ends with what a freeze blocks",
         "duty_line.": "ends with a line of the roster",
         "factor.": "ends with what was done to a way in",
+        "owner_news.": "ends with what the owner is notified of",
+        "owner_next.": "ends with what the owner can do next",
         "completeness.": "ends with whether all items are answered",
         "hazard.": "ends with a danger that the reporter ticked",
         "in_return.": "ends with the message about a swap of shifts",

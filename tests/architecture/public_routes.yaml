@@ -39,6 +39,7 @@
   routes:
     - GET /eier/{secret}
     - POST /eier/{secret}
+    - GET /eier/{secret}/brev/{kind}
 - why: A software supplier reads the API reference before there is a key; it holds no data
   routes:
     - GET /utviklere

@@ -123,6 +123,9 @@ def test_consecutive_exemptions_need_one_reason() -> None:
 
 def test_case_types_are_named_in_the_catalogue_only() -> None:
     own = [source for source in python(*CODE) if not source.under("services/cases/catalogue")]
+    own = [
+        source for source in own if "migrations" not in source.parts
+    ]  # they convert stored codes
     found = [line for source in own for line in hygiene.case_type_codes(source, codes())]
     none_of(found)
 

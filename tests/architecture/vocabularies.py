@@ -41,7 +41,9 @@ from services.cases.contract.types.enums import (
     ItemStatus,
     OrderStatus,
     Outcome,
+    RepairStage,
     StaffChannel,
+    Stage,
     Status,
     Switch,
     Topic,
@@ -59,7 +61,13 @@ from services.cases.contract.types.legacy_cases import (
 from services.cases.contract.types.meters import METER_COLUMNS, MeterOutcome
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.opinions import OpinionState
-from services.cases.contract.types.owners import OwnerState, RepairKind
+from services.cases.contract.types.owners import (
+    AppealBody,
+    OwnerOutcome,
+    OwnerState,
+    RepairKind,
+    VoidReason,
+)
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.properties import MeterEvent
 from services.cases.contract.types.rules import TransferPolicy
@@ -204,13 +212,22 @@ CLOSED: dict[str, frozenset[str]] = {
     "register_case.channels.": frozenset(get_args(StaffChannel)),
     "from_applicant.action.": frozenset(REQUESTS),
     "posting.state.": frozenset(get_args(Posting)),
+    "owner.next.": frozenset(get_args(OwnerOutcome)),
+    "owner.answered.": frozenset({"confirmed", "signed", "objected"}),
+    "owner.void.": frozenset(get_args(VoidReason)) - {""},
+    "owner.task.": frozenset({"waiting", "objected"}),
+    "stage.": frozenset(get_args(Stage)),
+    "repair.heading.": frozenset(get_args(RepairStage)) - {"appealed"},
+    "repair.next.": frozenset(get_args(RepairStage)) - {"appealed"},
+    "repair.bodies.": frozenset(get_args(AppealBody)),
     "repair.kinds.": frozenset(get_args(RepairKind)),
     "rows.of.": frozenset(
         f"{x}.{y}" for x in ("pipes", "manholes", "firms") for y in ("row", "add")
     ),
     "access.disclosure.": frozenset(get_args(Disclosure)),
     "access.obstacle.": frozenset(get_args(Obstacle)),
-    "action.": frozenset(move.action for move in MOVES if move.by != "system"),
+    "action.": frozenset(move.action for move in MOVES if move.by != "system")
+    | {"issue_repair_order"},
     "unanswered.outcome.": of_field(ClosingOutcome, "outcome"),
     "appeals.state.": frozenset(get_args(AppealState)),
     "waiting_on.": frozenset(get_args(WaitingOn)),
@@ -293,7 +310,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "opinions.state.": frozenset(get_args(OpinionState)),
     "orders.action.": frozenset({*MOVES_OF_ORDERS, "place"}),
     "orders.status.": frozenset(get_args(OrderStatus)),
-    "outcome.": frozenset({*get_args(Outcome), "statement"}),
+    "outcome.": frozenset({*get_args(Outcome), "statement", "order"}),
     "parties.confirmed.": of_field(Confirmation, "side"),
     "parties.how.": of_field(Confirmation, "how"),
     "parties.right_of.": frozenset(get_args(PartyRight)),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from contextlib import contextmanager
 from datetime import timedelta
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
 
 import pytest
 from playwright.sync_api import expect
@@ -18,7 +18,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.visitor import Visitor
 
 PHONE = {"width": 390, "height": 844}
-PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Eksempelveien 14"}
 
 
 @pytest.fixture
@@ -81,24 +80,30 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
         )
     order_link, number = owner.url, re.search(r"VA-\d+-\d+", owner.inner_text("main"))[0]
 
-    case_id = complete_draft(
-        firm, "PALEGG", order_number=number, properties=[PLACE], owner_mobile=mobile
-    )
     plumber = new_client(viewport=PHONE)
-    plumber.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/oppsummering")
-    send(plumber, "Send inn")
+    plumber.log_in(*FIRM_ADMIN, at="/palegg")
+    send(plumber, "Vis pålegget", number=number, address="eksempelvn 14")
+    expect(plumber.page.locator("main")).to_contain_text("Stikkledningen lekker")
+    look(plumber.page, "order-look-up")
+    send(plumber, "Meld utført arbeid")
+    started = firm.get(f"/cases/{re.search(r'/saker/([^/]+)', plumber.page.url)[1]}")["values"]
+    known = {name: started[name] for name in ("order_number", "order_kind", "properties")}
+    case_id = complete_draft(firm, "PALEGG", **known, owner_mobile=mobile, owner_email=None)
+    plumber.page.goto(urljoin(plumber.page.url, f"/saker/{case_id}/oppsummering"))
+    expect(plumber.page.locator("main")).to_contain_text(f"er pålegget {number} oppfylt")
+    with sms_to_owner("Bekreft hvis du er eier"):  # the first tap opens the link
+        send(plumber, "Send inn")
     look(plumber.page, "owner-receipt")
-    with sms_to_owner("på dine vegne"):  # the first tap opens the link
-        send(plumber, "Send lenke til eieren")
     owner.get_by_role("button", name="Ja, jeg bekrefter").click()
     expect(owner.locator("main")).to_contain_text("du har bekreftet")
 
     caseworker = staff_window(new_client, "caseworker", f"/saker/{case_id}")
     expect(caseworker.page.locator("#eier")).to_have_text("Eieren har bekreftet")
+    look(caseworker.page, "order-notice")
     with caseworker.page.expect_navigation():
         caseworker.page.click("[data-main-action]")
     owner.goto(order_link)
-    expect(owner.locator("main .tag")).to_have_text("Avsluttet")
+    expect(owner.locator("main")).to_contain_text("Pålegget er oppfylt")
 
 
 def test_an_imported_meter_is_filled_in_and_another_size_is_explained_at_once(new_client):

@@ -127,6 +127,7 @@ FIRM = (
     "/foretaket/kompetanse",
     "/foretaket/verk",
     "/sjekk-innmaling",
+    "/palegg",
     "/velkommen",
     "/velkommen?steg=3",
     "/min-side",
@@ -194,6 +195,7 @@ CASEWORKER = (
     "/saker/{case}/fra-sokeren/supplement",
     "/brev-til-post",
     "/klager-uten-vedtak",
+    "/palegg",
     "/nytt-palegg",
 )
 ZONE = (

@@ -67,6 +67,7 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             assert_journals_are_complete(clients["caseworker"], before.stored)
             assert_work_continues(clients, before.stored)
             if before.stored.staff_cases:
+                upgrade_modules.assert_owners_and_orders_are_converted(clients, before.stored)
                 upgrade_modules.assert_paper_cases_are_repaired(clients, before.stored)
         testbed.stop()
 

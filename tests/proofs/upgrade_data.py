@@ -53,6 +53,8 @@ class Stored:
 
     cases: dict[str, str] = field(default_factory=dict)
     """Case ids by scenario name, such as `draft` or `decided`."""
+    converted: dict[str, str] = field(default_factory=dict)
+    """Cases whose owner or repair order the upgrade converts, by scenario."""
     staff_cases: dict[str, str] = field(default_factory=dict)
     """The same for cases that have no firm."""
     settings: list[str] = field(default_factory=list)
@@ -192,6 +194,9 @@ def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
             del each["opening"]  # "not opened by the firm"
             if each["record"] == "application":
                 del each["sent_at"]  # the day of receipt as the journal date
+    if "repair" in stored.staff_cases:  # converted; see `upgrade_modules`
+        for name in ("type", "type_version", "decision"):
+            del found["caseworker repair"][name]
     return found
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import re
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -28,7 +29,9 @@ def write(clients: data.Users, stored: data.Stored) -> None:
     administrator = clients["administrator"]
     administrator.request_json("PUT", "/operator/utility/modules", json={"off": ["seminars"]})
     _objection(clients, stored)
+    _answers(clients, stored)
     _staff_cases(clients, stored)
+    _fulfilled_order(clients, stored)
     _meter_swap(clients, stored)
     for case_id in stored.staff_cases.values():
         until(partial(_is_journalled, clients["caseworker"], case_id), what="the running numbers")
@@ -50,6 +53,50 @@ def _objection(clients: data.Users, stored: data.Stored) -> None:
     stored.owner_page = re.search(r"/eier/\w+", link)[0]
     assert owner_page(firm, stored, go="object", reason=OBJECTION).status_code == 303
     until(lambda: OBJECTION in str(data.generated_entries(clients["caseworker"], case_id)))
+
+
+def _answers(clients: data.Users, stored: data.Stored) -> None:
+    """Store a confirmation, and an objection that a corrected name then erases."""
+    firm, caseworker = clients["firm"], clients["caseworker"]
+    phones = Phones(firm.testbed.sandbox_url)
+    for name, go in (("confirmed", "confirm"), ("erased", "object")):
+        case_id, mail = data.received(firm), f"{name}@eier.example"
+        firm.post(f"/cases/{case_id}/owner-link", {"email": mail})
+        link = re.search(r"/eier/\w+", phones.next_to(mail, set(), holding="/eier/")["body"])[0]
+        owner_page(firm, replace(stored, owner_page=link), go=go, reason=OBJECTION)
+        stored.converted[name] = case_id
+    caseworker.act(case_id, "assign")
+    item = {"code": "correct_field", "text": "Rett navnet", "target": "owner_name"}
+    asked = caseworker.act(case_id, "request_information", missing=[item])["deficiencies"][-1]
+    answer = {"item_id": asked["items"][0]["item_id"], "text": "Rettet", "value": "Pia Bjørnaas"}
+    assert firm.act(case_id, "supplement", answers=[answer])["owner"]["state"] == "waiting"
+
+
+def _fulfilled_order(clients: data.Users, stored: data.Stored) -> None:
+    caseworker, today = clients["caseworker"], clock.today()
+    notice = {**OWNER, "property": PLACE, "kind": "meter", "description": "Måleren står"}
+    notice["respond_by"] = str(today + timedelta(days=21))
+    order = caseworker.post("/operator/repair-orders", notice)
+    reply = complete_draft(
+        clients["firm"], "PALEGG", order_number=order["number"], properties=[PLACE]
+    )
+    until(lambda: submitted(clients["firm"], reply), what="the notice's submission")
+    caseworker.act(reply, "close")
+    stored.converted |= {"order": order["case_id"], "notice": reply}
+
+
+def assert_owners_and_orders_are_converted(clients: data.Users, stored: data.Stored) -> None:
+    caseworker, ids = clients["caseworker"], stored.converted
+    order = caseworker.get(f"/cases/{stored.staff_cases['repair']}")
+    assert (order["type"], order["stage"]) == ("UTBEDRING", "ordered")
+    assert order["decision"]["text"] == "Tett røret"
+    confirmed, erased = (caseworker.get(f"/cases/{ids[x]}") for x in ("confirmed", "erased"))
+    assert (confirmed["owner"]["state"], confirmed["objections"]) == ("confirmed", [])
+    assert [each["text"] for each in erased["objections"]] == [OBJECTION]
+
+    assert caseworker.get(f"/cases/{ids['order']}")["stage"] == "fulfilled"
+    caseworker.act(ids["notice"], "reopen_notice", reason="Feil melding")
+    assert caseworker.get(f"/cases/{ids['order']}")["stage"] == "advance_notice"
 
 
 def _staff_cases(clients: data.Users, stored: data.Stored) -> None:
@@ -85,6 +132,7 @@ def assert_paper_cases_are_repaired(clients: data.Users, stored: data.Stored) ->
     assert application["document_id"] in [each["document_id"] for each in handed_over]
 
     waiting = caseworker.get("/operator/letters-to-post")["items"]
+    waiting = [each for each in waiting if each["document"]["case_id"] in ids.values()]
     assert [(x["document"]["letter"], x["postal_address"]) for x in waiting] == [
         (kind, OWNER["postal_address"])
         for kind in ("receipt", "advance_notice", "repair_order", "receipt")

@@ -164,6 +164,10 @@ def _ending(form: PostedForm) -> dict[str, Any]:
     return {"reason": form.text("reason"), "sure": form.text("sure") == "yes"}
 
 
+def _closing(form: PostedForm) -> dict[str, Any]:
+    return {**_ending(form), "accepts": form.text("by_mistake") != "yes"}
+
+
 def _final_approval(form: PostedForm) -> dict[str, Any]:
     return {**_ending(form), "check_water": True}
 
@@ -194,7 +198,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "rett-vedtak": (corrected_decisions.CorrectDecision, _correction),
     "uttalelse": (decisions.AnswerStatement, _statement),
     "forleng": (endings.ExtendCase, _extension),
-    "avslutt": (endings.CloseCase, _ending),
+    "avslutt": (endings.CloseCase, _closing),
     "til-etterretning": (endings.AcceptNotice, _ending),
     "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _final_approval),
     "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),

@@ -53,7 +53,8 @@ def is_closed_unapproved(case: CaseView, timeline: Sequence[TimelineEntry]) -> b
     awaited = case.status == "closed" and case.case_class == "notice" and bool(case.order_kinds)
     closings = [entry.action for entry in _since_opened(timeline) if entry.status == "closed"]
     was_closed_here = "bring_over" not in closings
-    return awaited and was_closed_here and _APPROVED.isdisjoint(_statuses(timeline))
+    never_accepted = awaited and was_closed_here and _APPROVED.isdisjoint(_statuses(timeline))
+    return never_accepted or case.stage == "not_accepted"
 
 
 def _statuses(timeline: Sequence[TimelineEntry]) -> set[Status]:

@@ -8,11 +8,11 @@ from fastapi import Request
 
 from gateway.features.owners.sending import send_link
 from gateway.platform.api.json_types import STRICT_JSON
+from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import validate
 from services.cases.contract.operations.owners import SendOwnerLink, SendOwnerSignature
-from services.cases.contract.types.case import CaseView
 from services.chassis.messages import Email, Message
 from services.chassis.norway import Mobile
 
@@ -20,7 +20,10 @@ router = resource("cases", *WRITES)
 
 
 class OwnerContact(Message):
-    """Where the link is sent. The mobile number is used if both are given."""
+    """Where the link is sent. The mobile number is used if both are given.
+
+    Without either, it goes to the present recipient.
+    """
 
     mobile: Mobile | None = None
     email: Email | None = None
@@ -35,7 +38,6 @@ async def send_owner_link(
     caller: Annotated[Caller, access_to(SendOwnerLink, "contractor", "operator")],
     case_id: str,
     body: Annotated[OwnerContact, STRICT_JSON],
-) -> CaseView:
-    return await send_link(
-        http, caller, validate(SendOwnerLink, {"case_id": case_id, **dict(body)})
-    )
+) -> LabelledCase:
+    request = validate(SendOwnerLink, {"case_id": case_id, **dict(body)})
+    return with_labels(await send_link(http, caller, request), caller.language)

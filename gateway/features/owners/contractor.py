@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from fastapi import Request, Response
 
 from gateway.features.cases.contractor.case import show_case
 from gateway.features.owners.sending import recipient_in, send_link
+from gateway.platform.api.downloads import download
+from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Contractor, Public
+from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
@@ -17,8 +22,13 @@ from services.cases.contract.operations.owners import (
     SendOwnerLink,
     SendOwnerSignature,
 )
+from services.cases.contract.types.owners import OwnerPage
 from services.chassis.messages import FieldError, InvalidRequest
-from services.documents.contract.operations.journal import GetShieldedParts
+from services.documents.contract.operations.journal import (
+    GetShieldedParts,
+    OpenLetterForOwner,
+    ShieldedParts,
+)
 
 router = contractor_pages()
 
@@ -28,7 +38,35 @@ async def show_owner_page(request: Request, caller: Public, secret: str) -> Resp
     """Show a link's case. It fails rather than guess while the journal is unavailable."""
     case = await caller.call(GetOwnerPage(secret=secret))
     shielded = await caller.call(GetShieldedParts(case_id=case.case_id))
-    return await page(request, caller, "contractor/owner.html", case=case, shielded=shielded)
+    return await page(
+        request,
+        caller,
+        "contractor/owner.html",
+        case=_without_shielded(case, shielded),
+        shielded=shielded,
+        has_own_contact=True,
+    )
+
+
+def _without_shielded(case: OwnerPage, shielded: ShieldedParts) -> OwnerPage:
+    """Any shielding hides the address, the work and the letters. A decision's hides its text."""
+    hidden: dict[str, Any] = {}
+    if shielded.anything:
+        answer = case.answer and case.answer.model_copy(update={"reason": ""})
+        hidden = {"place": "", "work": "", "description": "", "letters": {}, "answer": answer}
+    if shielded.decision and case.decision:
+        blank = {"text": "", "conditions": [], "legal_basis": ""}
+        hidden["decision"] = case.decision.model_copy(update=blank)
+    return case.model_copy(update=hidden)
+
+
+@router.get("/eier/{secret}/brev/{kind}")
+async def read_owner_letter(request: Request, caller: Public, secret: str, kind: str) -> Response:
+    case = await caller.call(GetOwnerPage(secret=secret))
+    if kind not in case.letters:
+        raise PageNotFound
+    letter = OpenLetterForOwner(case_id=case.case_id, document_id=case.letters[kind])
+    return await download(gateway_of(request).objects, await caller.call(letter))
 
 
 @router.post("/eier/{secret}")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from hashlib import sha256
 
 from fastapi import Request
 
@@ -10,8 +11,8 @@ from gateway.platform.session import Caller
 from gateway.ui.forms import PostedForm
 from gateway.ui.page import has_sms
 from services.cases.contract.operations.owners import SendOwnerLink
+from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
-from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
 from services.identity.contract.operations.send_limits import ClaimResidentMessage
 
@@ -24,16 +25,22 @@ def recipient_in(form: PostedForm) -> dict[str, str | None]:
 async def claim_message(
     http: Request, caller: Caller, mobile: str | None, email: str | None
 ) -> None:
-    """Count the message at identity. Raises InvalidRequest, or CallFailed if a limit is reached."""
+    """Count the message at identity, once for each idempotency key and recipient.
+
+    Raises InvalidRequest, or CallFailed if a limit is reached.
+    """
     if mobile and not has_sms(http):
         raise InvalidRequest(errors=[FieldError(field="mobile", code="no_sms")])
     if mobile or email:
         claim = ClaimResidentMessage(
             mobile=mobile, email=None if mobile else email, client_address=caller.address
         )
-        await replace(caller, key=new_id()).call(claim)
+        key = sha256(f"{caller.actor.user_id} {caller.key} {mobile or email}".encode())
+        await replace(caller, key=key.hexdigest()[:32]).call(claim)
 
 
 async def send_link(http: Request, caller: Caller, request: SendOwnerLink) -> CaseView:
-    await claim_message(http, caller, request.mobile, request.email)
+    """Send the link. One that the case does not allow is refused without being counted."""
+    if "link" in (await caller.call(GetCase(case_id=request.case_id))).owner_actions:
+        await claim_message(http, caller, request.mobile, request.email)
     return await caller.call(request)

@@ -1,4 +1,4 @@
-"""Operator portal pages that give advance notice of a repair order, and issue it."""
+"""Operator portal pages that list repair orders, give advance notice of one, and issue it."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ from gateway.ui.forms import (
 )
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.repair_orders import ListRepairOrders
 from services.cases.contract.operations.staff_cases import (
     IssueRepairOrder,
     SendAdvanceNotice,
@@ -43,6 +44,18 @@ PROPERTY = FieldView(
     required=True,
     label={"nb": "Eiendom", "nn": "Eigedom", "en": "Property"},
 )
+
+
+@router.get("/palegg")
+async def show_repair_orders(
+    request: Request,
+    caller: Annotated[Caller, access_to(ListRepairOrders)],
+    vis: str = "",
+    cursor: str = "",
+) -> Response:
+    ended = vis == "avsluttet"
+    found = await caller.call(validate(ListRepairOrders, {"ended": ended, "cursor": cursor}))
+    return await page(request, caller, "operator/repair_orders.html", found=found, ended=ended)
 
 
 @router.get("/nytt-palegg")
@@ -97,6 +110,7 @@ async def order_repair(
         case_id=case_id,
         sure=bool(form.text("sure")),
         confirmed_objections=form.text("confirmed_objections").split(),
+        appeal_body=form.text("appeal_body") or None,
         **form.texts("text", "legal_basis", "repair_by"),
     )
     return redirect(f"/saker/{case_id}")

@@ -8,16 +8,18 @@ from fastapi import Request
 
 from gateway.features.owners.sending import claim_message
 from gateway.platform.api.json_types import STRICT_JSON
+from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to
+from services.cases.contract.operations.repair_orders import ListRepairOrders
 from services.cases.contract.operations.staff_cases import (
     IssueRepairOrder,
     SendAdvanceNotice,
 )
-from services.cases.contract.types.case import CaseView
 
 router = resource("operator: cases", *WRITES)
 
+router.forward("GET", "/operator/repair-orders", ListRepairOrders)
 router.forward("POST", "/operator/repair-orders/{case_id}/order", IssueRepairOrder)
 
 
@@ -26,6 +28,6 @@ async def send_advance_notice(
     http: Request,
     caller: Annotated[Caller, access_to(SendAdvanceNotice)],
     request: Annotated[SendAdvanceNotice, STRICT_JSON],
-) -> CaseView:
+) -> LabelledCase:
     await claim_message(http, caller, request.mobile, request.email)
-    return await caller.call(request)
+    return with_labels(await caller.call(request), caller.language)

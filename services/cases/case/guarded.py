@@ -74,6 +74,7 @@ class GuardedCase:
         context = replace(
             stored,
             status=row.status,
+            stage=row.stage,
             on_behalf=self.registered is not None,
             has_earlier_decision=bool(row.earlier_decisions),
             is_persons=row.applicant.is_person,
@@ -173,10 +174,12 @@ class GuardedCase:
             terms = newest.definition.work if newest else None
         return terms
 
-    @cached_property
+    @property
     def appeal_body(self) -> Texts | None:
-        """The appeal body, from the type's newest version, since the law can change it."""
+        """The decision's appeal body, or that of the type's newest version: the law can change."""
         row, work = self.row, self.work
+        if row.decision and row.decision.appeal_body:
+            return row.decision.appeal_body
         with work.session.no_autoflush:  # a cache miss must not write a half-changed case
             newest = case_types.find_newest(work.session, row.utility, row.type, work.now)
         return (newest or self.type).definition.appeal_body

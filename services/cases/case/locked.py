@@ -349,7 +349,7 @@ class LockedCase(VisibleCase):
         if row.decision is not None:
             row.earlier_decisions = [*row.earlier_decisions, row.decision]
         row.decision = row.lapses_at = row.started_at = row.completed_on = row.due_at = None
-        row.lapse_warnings, row.accepted_by_rule = 0, None
+        row.lapse_warnings, row.accepted_by_rule, row.stage = 0, None, None
         self.schedule_interim_answer()
         self.update_waiting_on()
 

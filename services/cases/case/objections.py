@@ -11,11 +11,13 @@ from services.cases.store import objections
 from services.chassis.messages import FieldError, InvalidRequest
 
 
-def list_objections(case: GuardedCase) -> list[Objection]:
-    """Return the objections that the actor may see."""
+def list_objections(case: GuardedCase, *, query: bool = True) -> list[Objection]:
+    """Return the objections that the actor may see. Without `query`, only computed ones."""
     if not objections.are_visible_to(case.actor):
         return []
-    found = objections.list_by_case(case.work.session, case.actor, [case.row.id])[case.row.id]
+    found = objections.list_by_case(case.work.session, case.actor, [case.row.id] if query else [])[
+        case.row.id
+    ]
     for plugin in PLUGINS:
         found = plugin.objections(case, found)
     return found

@@ -9,12 +9,15 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, ClassVar, Literal
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, Literal, TypeVar
+
+from pydantic import BaseModel
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.forms import AnswerWarning
 from services.cases.contract.types.objections import Objection
+from services.cases.model import Case
 from services.cases.store import objections
 from services.chassis.messages import Event
 
@@ -22,6 +25,7 @@ if TYPE_CHECKING:
     from services.cases.case.guarded import GuardedCase
     from services.cases.case.locked import LockedCase
 
+Data = TypeVar("Data", bound=BaseModel)
 RuleVerdict = Literal["allow", "wait", "refuse"]
 
 
@@ -39,7 +43,10 @@ class Plugin:
     """A feature's part in every case. Override only what the feature needs."""
 
     objections_sql: ClassVar[str] = ""
-    """The feature's kinds of objection, for lists and pages; see `store/objections.py`."""
+    """The feature's kinds of objection, for lists and pages; see `store/objections.py`.
+
+    Before a decision, a page runs the query only for a case that has `PluginData`.
+    """
 
     def on_transition(self, case: LockedCase, change: Change) -> None:
         """React inside a transition. Do not publish events of this case here: use `on_event`."""
@@ -69,6 +76,22 @@ class Plugin:
     def rule_verdict(self, _case: GuardedCase, /) -> RuleVerdict:
         """Return whether a rule may accept the notice now, must wait, or must leave it to staff."""
         return "allow"
+
+
+@dataclass(frozen=True)
+class PluginData(Generic[Data]):
+    """A plugin's value on the case's row, which it can read without a query."""
+
+    key: str
+    model: type[Data]
+
+    def get(self, row: Case) -> Data | None:
+        stored = (row.plugin_data or {}).get(self.key)
+        return None if stored is None else self.model.model_validate(stored)
+
+    def set(self, row: Case, value: Data | None) -> None:
+        stored = value and value.model_dump(mode="json")
+        row.plugin_data = {**(row.plugin_data or {}), self.key: stored}
 
 
 PLUGINS: list[Plugin] = []

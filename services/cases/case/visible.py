@@ -215,7 +215,9 @@ class VisibleCase(GuardedCase):
         }
 
     def _objection_fields(self) -> dict[str, Any]:
-        found = list_objections(self)
+        related, row = self.related, self.row
+        may_have_any = related.opinions or related.messages or row.status in IN_FORCE
+        found = list_objections(self, query=bool(may_have_any or row.plugin_data))
         blocked_by = self.row.acceptance_blocked_by or []
         return {
             "objections": found,
@@ -345,6 +347,7 @@ def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
         "type_title": case.type_title,
         "title": case.title,
         "status": case.status,
+        "stage": case.stage,
         "waiting_on": case.waiting_on,
         "question": case.asked_at is not None,
         "noted": case.status == "approved"

@@ -14,5 +14,5 @@ def publish_catalogue(work: Work) -> int:
     Raises CatalogueInvalid if a file is invalid or a published version's content has changed. The
     process then fails to start, and running processes continue with the published versions.
     """
-    types = [CaseType(source) for source in read_types()]
+    types = [CaseType(source) for source in (*read_types(), *read_types(group="ex_officio"))]
     return case_types.publish(work.session, types, work.now)

@@ -12,7 +12,7 @@ from services.cases.contract.types.catalogue import FieldView, FormRule, QuickFo
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import CaseClass, Texts, Topic
 from services.cases.domain.deadlines import DeadlineRule
-from services.cases.domain.transitions.base import TypeLifecycle
+from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
 from services.chassis.messages import Message
 
 TradeCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
@@ -29,7 +29,7 @@ class CaseTypeDefinition(Message):
     class_: CaseClass = Field(alias="class")
     topic: Topic = "running"
     """Catalogue group. Has a default because versions from earlier releases lack a topic."""
-    lifecycle: TypeLifecycle
+    lifecycle: LifecycleName
     urgent: bool = False
     title: Texts
     summary: Texts
@@ -69,6 +69,11 @@ class CaseTypeDefinition(Message):
     steps: list[StepView] = Field(min_length=1)
     rules: list[FormRule] = []
     quick: QuickForm | None = None
+
+    @property
+    def is_ex_officio(self) -> bool:
+        """Whether only the utility starts such a case."""
+        return self.lifecycle in EX_OFFICIO
 
     def fields(self) -> Iterator[FieldView]:
         """Yield every field in form order."""

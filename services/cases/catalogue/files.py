@@ -15,15 +15,15 @@ from services.cases.contract.types.publishing import Fault
 HERE = Path(__file__).parent
 
 
-def read_types(folder: Path = HERE) -> list[dict[str, Any]]:
-    """Load every case type as plain data, ready for validation.
+def read_types(folder: Path = HERE, group: str = "types") -> list[dict[str, Any]]:
+    """Load the case types that firms apply for, or the group `ex_officio`, as plain data.
 
     Raises CatalogueInvalid if a file is not valid YAML or refers to an unknown shared definition.
     """
     shared = read_shared(folder)
     return [
         resolved(read_mapping(file), shared, file.name)
-        for file in sorted((folder / "types").glob("*.yaml"))
+        for file in sorted((folder / group).glob("*.yaml"))
     ]
 
 

@@ -30,6 +30,7 @@ class StatutoryTypes(BaseModel):
 
     deemed_grants: dict[str, DeemedGrantRule]
     lapse_from_application: list[str]
+    repair_order: str
     repair_notice: str
 
 

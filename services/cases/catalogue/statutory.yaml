@@ -11,5 +11,6 @@ deemed_grants:
       requirements: [departs]
 # An unused permit lapses counted from the complete application (section 15-5), and not from the decision.
 lapse_from_application: [PASL-OLJE]
-# The plumber's notice that answers a repair order. The order shares its fields and appeal terms.
+# A repair order (forvaltningsloven section 16), and the plumber's notice that answers it.
+repair_order: UTBEDRING
 repair_notice: PALEGG

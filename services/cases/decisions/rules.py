@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Literal
-
 from services.cases.contract.errors import ConditionsMissing
 from services.cases.contract.types.decisions import DecisionView
-from services.cases.contract.types.enums import Outcome
 from services.chassis.messages import FieldError, InvalidRequest
 
 
-def ensure_conditions_fit(outcome: Outcome | Literal["statement"], conditions: list[str]) -> None:
+def ensure_conditions_fit(outcome: str, conditions: list[str]) -> None:
     """Require conditions for an approval with conditions, and forbid them for other outcomes.
 
     Raises ConditionsMissing, also for an empty condition.
@@ -21,7 +18,7 @@ def ensure_conditions_fit(outcome: Outcome | Literal["statement"], conditions: l
         raise ConditionsMissing(outcome=outcome, errors=[FieldError(field="conditions", code=code)])
 
 
-def ensure_legal_basis(outcome: Outcome | Literal["statement"], legal_basis: str) -> None:
+def ensure_legal_basis(outcome: str, legal_basis: str) -> None:
     """Raise InvalidRequest for a refusal that names no rule (forvaltningsloven section 25)."""
     if outcome == "refused" and not legal_basis:
         raise InvalidRequest(errors=[FieldError(field="legal_basis", code="legal_basis_required")])

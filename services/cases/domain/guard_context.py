@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from services.cases.contract.types.enums import AppealState, Status, Switch
+from services.cases.contract.types.enums import AppealState, Stage, Status, Switch
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.contract.types.parties import Standing
 from services.cases.domain.transitions.base import LifecycleName
@@ -33,6 +33,7 @@ class GuardContext:
     at: datetime
     lifecycle: LifecycleName
     status: Status
+    stage: Stage | None = None
     on_behalf: bool = False
     """Whether the actor is staff who register one of the applicant's actions."""
     has_earlier_decision: bool = False

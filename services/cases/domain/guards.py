@@ -82,6 +82,12 @@ def _is_persons(context: GuardContext) -> Refusal | None:
     return ActionNotOpen(action="cancel_registration", status=context.status, reason="has_firm")
 
 
+def _not_fulfilled(context: GuardContext) -> Refusal | None:
+    if context.stage != "fulfilled":
+        return None
+    return ActionNotOpen(action="reopen", status=context.status, reason="fulfilled")
+
+
 def _never_decided(context: GuardContext) -> Refusal | None:
     if not context.has_earlier_decision:
         return None
@@ -289,6 +295,7 @@ GUARDS: dict[str, Guard] = {
     "is_approver": _role("approver"),
     "handles_cases": _HANDLES_CASES,
     "is_persons": Guard("has_firm", _is_persons),
+    "not_fulfilled": Guard("fulfilled", _not_fulfilled),
     "never_decided": Guard("was_decided", _never_decided),
     "checks_documentation": _role("caseworker", "approver", "zone_operator"),
     "firm_approved": Guard("firm_not_approved", _firm_approved),

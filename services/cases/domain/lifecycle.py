@@ -4,8 +4,6 @@ status.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import Status, WaitingOn
@@ -31,6 +29,7 @@ from services.cases.domain.transitions.ending import (
     undo_closing,
 )
 from services.cases.domain.transitions.intake import APPEAL_GUARDS, intake, reassign, withdraw
+from services.cases.domain.transitions.repairing import REPAIR
 from services.cases.domain.transitions.working import (
     ACCEPTING,
     ACCEPTING_BY_RULE,
@@ -85,7 +84,7 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
         reopen(*_CLOSED_OR_WITHDRAWN, "dismissed"),
     ),
 }
-"""The transitions of each lifecycle, by the name that case types use.
+"""The transitions of each lifecycle that begins with an application, by its name in case types.
 
 The `notice` lifecycle lets the utility acknowledge a case without making a decision.
 """
@@ -94,35 +93,7 @@ AUDIENCES: dict[str, By] = {"contractor": "firm", "operator": "staff", "system":
 SIDES: dict[By, WaitingOn] = {"firm": "firm", "staff": "utility", "system": "utility"}
 
 
-_ALL_LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
-    **LIFECYCLES,
-    # No case type selects this one. Its deadlines, not its status, say whose turn it is.
-    "repair": (
-        reassign("in_progress"),
-        close("in_progress"),
-        replace(reopen("closed"), clock="untouched"),
-        *appeal_on_case("in_progress", "closed"),
-        reassign("appealed"),
-        Transition(
-            "close",
-            ("in_progress",),
-            "closed",
-            "system",
-            "CaseClosed",
-            optional=True,
-            beside_appeal=True,
-        ),
-        Transition(
-            "reopen",
-            ("closed",),
-            "in_progress",
-            "system",
-            "CaseReopened",
-            optional=True,
-            beside_appeal=True,
-        ),
-    ),
-}
+_ALL_LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {**LIFECYCLES, "repair": REPAIR}
 
 
 def choose(context: GuardContext, action: str, outcome: str = "") -> Transition:

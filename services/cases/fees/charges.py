@@ -15,7 +15,7 @@ from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.fees import WASTED_TRIP, Fee, ListedFee
 from services.cases.contract.types.parties import FirmRef
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.statuses import UNANSWERED
+from services.cases.domain.statuses import BEING_HANDLED, UNANSWERED
 from services.cases.fees.model import FeeLine
 from services.cases.fees.rules import WASTED_TRIP_TITLE, case_item, order_item, with_vat
 from services.cases.model import Case, CaseHistory, WorkOrder
@@ -74,6 +74,16 @@ def of_case(session: Session, case: Case) -> Fee | None:
     if sent_at and case.is_registered:
         sent_at = end_of_day(local_day(sent_at)) - timedelta(microseconds=1)
     return prices_for(session, case, sent_at).get(case_item(case.type)) if sent_at else None
+
+
+def due_for(session: Session, case: Case) -> Fee | None:
+    """Return the listed fee while the case is handled, and afterwards what was charged for it."""
+    if case.status in BEING_HANDLED:
+        return of_case(session, case)
+    own = select(FeeLine).filter_by(case_id=case.id, order_number="")
+    lines = session.scalars(own).all()
+    amount_ore = sum(line.amount_ore for line in lines)
+    return with_vat(amount_ore, lines[0].vat_percent) if amount_ore else None
 
 
 def charged(work: Work, case_ids: Sequence[str]) -> dict[str, int]:

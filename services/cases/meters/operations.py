@@ -27,6 +27,7 @@ from services.cases.meters.model import MeterLookup, MeterSwap
 from services.cases.meters.rules import decimal_marks, place_of, read_meter
 from services.cases.model import Case
 from services.cases.store import identity
+from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import InvalidRequest
 
@@ -100,4 +101,5 @@ def list_meter_swaps(request: ListMeterSwaps, work: Work) -> MeterSwaps:
     case = work.session.get(Case, request.case_id)
     if case is None or case.utility != work.actor.utility or not case.number:
         raise CaseNotFound
+    record_case_read(work, case.id)
     return store.list_swaps(work, MeterSwap.case_id == case.id)

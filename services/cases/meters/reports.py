@@ -50,6 +50,7 @@ def select_reports(case: Case, field: str, number: str) -> Select[Case]:
             text(f"form ? '{field}'"),
             literal_column(f"meter_key(form ->> '{field}')") == func.meter_key(number),
             Case.status.not_in(VOID),
+            Case.stage.is_distinct_from("not_accepted"),
         )
         .order_by(Case.submitted_at.desc())
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any, get_args
 
-from sqlalchemy import Computed, ForeignKeyConstraint, Text, UniqueConstraint, select
+from sqlalchemy import Column, Computed, ForeignKeyConstraint, Text, UniqueConstraint, select
 from sqlalchemy.dialects.postgresql import JSONB, TSVECTOR
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
@@ -15,14 +15,15 @@ from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import (
     CaseClass,
+    FirmTask,
     IntakeChannel,
     StaffChannel,
+    Stage,
     Status,
     Texts,
     WaitingOn,
 )
 from services.cases.contract.types.objections import ObjectionKind
-from services.cases.contract.types.owners import RepairOrder
 from services.cases.contract.types.parties import (
     ApplicantView,
     ClientView,
@@ -30,7 +31,6 @@ from services.cases.contract.types.parties import (
     PartyRight,
     PersonRef,
 )
-from services.cases.domain.owner import Owner
 from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
@@ -145,8 +145,11 @@ class Case(Base):
 
     None if the decision was notified in the portal.
     """
-    owner: Mapped[Owner | None] = mapped_column(Json(Owner))
-    repair: Mapped[RepairOrder | None] = mapped_column(Json(RepairOrder))
+    plugin_data: Mapped[dict[str, Any] | None]
+    """What plugins store on the case, by key; see `PluginData` in `case/plugins.py`."""
+    plugin_task: Mapped[FirmTask | None] = mapped_column(Text)
+    """A task that a plugin has given the firm. Derived like `stage`, and stored for lists."""
+    stage: Mapped[Stage | None] = mapped_column(Text)
     deemed_at: Mapped[datetime | None]
     """When the application may count as granted. Derived, and stored for the queue."""
     deemed_checked_at: Mapped[datetime | None]
@@ -354,21 +357,21 @@ class Case(Base):
 
     @property
     def decided_at(self) -> datetime | None:
-        """When the decision was made, or the repair order issued."""
-        if self.decision:
-            return self.decision.decided_at
-        return self.repair.ordered_at if self.repair else None
+        return self.decision.decided_at if self.decision else None
 
     @property
     def appeal_until(self) -> datetime | None:
-        """The applicant's deadline for an appeal against the decision or the repair order."""
-        decided = self.decision or self.repair
-        return decided.appeal_until if decided else None
+        """The applicant's deadline for an appeal against the decision."""
+        return self.decision.appeal_until if self.decision else None
 
     @property
     def awaits_notice(self) -> bool:
         """Whether the decision has yet to be posted, so that its appeal period has not begun."""
         return self.may_be_appealed and self.appeal_notice == ""
+
+
+for _retired in ("owner", "repair"):  # unmapped; replicas of 0.4 select them during an upgrade
+    Base.metadata.tables["case"].append_column(Column(_retired, JSONB))
 
 
 def withheld_of(case_id: Mapped[str]) -> Mapped[Withheld | None]:

@@ -34,7 +34,8 @@ TO_BE_BUILT = text("status IN ('approved', 'approved_with_conditions', 'under_co
 OWING = text("ball = 'firm' AND status IN ('completion_reported', 'documentation_returned')")
 """SQL condition for cases whose work is complete and whose firm still owes documentation."""
 MAY_HAVE_TASK = text(
-    "(firm_asked_at IS NOT NULL OR status IN ('information_requested', 'approved', "
+    "(firm_asked_at IS NOT NULL OR plugin_task IS NOT NULL "
+    "OR status IN ('information_requested', 'approved', "
     "'approved_with_conditions', 'under_construction', 'completion_reported', "
     "'documentation_returned'))"
 )
@@ -64,7 +65,6 @@ its last change (decision 43).
 """
 METER_FIELDS = ("old_meter_number", "new_meter_number")
 """The form fields that are indexed by `meter_key`, an SQL function that normalises the number."""
-OPEN_REPAIR = text("lifecycle = 'repair' AND status <> 'closed'")
 PAPER_APPEAL = text("lifecycle = 'appeal' AND channel IN ('paper', 'email', 'in_person')")
 
 INDEXES = (
@@ -85,7 +85,7 @@ INDEXES = (
         postgresql_where=text("ball <> 'nobody'"),
     ),
     Index(
-        "ix_case_firm_tasks",
+        "ix_case_tasks",
         *("utility", "firm_id", "due_order", "id"),
         postgresql_where=MAY_HAVE_TASK,
     ),
@@ -169,7 +169,7 @@ INDEXES = (
         )
     ),
     Index("ix_case_owing", "due_at", postgresql_where=OWING),
-    Index("ix_case_open_repairs", "utility", postgresql_where=OPEN_REPAIR),
+    Index("ix_case_repairs", "utility", "status", postgresql_where=text("lifecycle = 'repair'")),
     Index("ix_case_deemed_grants", "utility", postgresql_where=text("deemed_at IS NOT NULL")),
     Index("ix_case_paper_appeals", "utility", postgresql_where=PAPER_APPEAL),
     Index("ix_case_without_firm", "utility", "firm_orgnr", postgresql_where=text("firm_id = ''")),

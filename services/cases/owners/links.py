@@ -3,58 +3,73 @@
 from __future__ import annotations
 
 import secrets
-from datetime import timedelta
+from datetime import date
+from typing import Any
 
+from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.owners import OwnerLinkIssued
-from services.cases.domain.owner import Owner
+from services.cases.contract.types.owners import OwnerNews
+from services.cases.domain.deadlines import local_day
+from services.cases.owners import rules
+from services.cases.owners.consent import Consent
 from services.cases.owners.model import OwnerLink
-from services.cases.store import identity, utility_rules
+from services.cases.owners.store import OWNER
+from services.cases.repair_orders.store import TERMS
+from services.cases.store import identity
 from services.chassis.keyed_hash import keyed_hash
+from services.chassis.messages import Actor
 from services.chassis.seal import seal
-
-LIFETIME = timedelta(days=60)
-ANNOUNCED_LETTERS = ("decision", "acceptance", "statement", "advance_notice", "repair_order")
 
 
 def hash_of(secret: str) -> str:
     return keyed_hash("owner-link", secret)
 
 
-def expect_confirmation(case: LockedCase) -> None:
-    """Mark a new case as waiting for its owner, if the utility asks for that on its type."""
-    row, session = case.row, case.work.session
-    if row.type in utility_rules.get(session, row.utility).owner_confirms:
-        row.owner = Owner() if identity.uses(session, row.utility, "owner_links") else None
+def contact_in(form: dict[str, Any]) -> str:
+    """Return where a form says that the owner is reached."""
+    return str(form.get("owner_email") or form.get("owner_mobile") or "")
 
 
-def announce_letter(case: LockedCase) -> None:
-    """Send a new link, to the recipient of the earlier ones or else to the form's client."""
-    row, client = case.row, case.type.client(case.row.form)
-    if row.owner is None or not identity.uses(case.work.session, row.utility, "owner_links"):
+def send(case: LockedCase, news: OwnerNews, *, by: Actor | None = None) -> None:
+    """Send a link to the present recipient, if there is one. By default the portal sends it."""
+    row, work, consent = case.row, case.work, Consent(case)
+    owner, by = consent.owner, by or Actor.system("cases", row.utility)
+    if not owner.contact or not identity.uses(work.session, row.utility, "owner_links"):
         return
-    if contact := row.owner.contact or (client and (client.email or client.mobile)):
-        send(case, row.owner.model_copy(update={"contact": contact}), asks=False)
-
-
-def send(case: LockedCase, owner: Owner, *, asks: bool) -> None:
-    """Store the owner, and send a link to their contact."""
-    row, secret, expires_at = case.row, secrets.token_hex(16), case.work.now + LIFETIME
-    row.owner = owner
-    case.work.session.add(
+    secret, expires_at = secrets.token_hex(16), work.now + rules.LINK_LIFETIME
+    OWNER.set(row, owner.model_copy(update={"sent_at": work.now}))
+    work.session.add(
         OwnerLink(
             secret_hash=hash_of(secret),
             utility=row.utility,
             case_id=row.id,
             generation=owner.generation,
             expires_at=expires_at,
+            firm_id=by.firm_id or None,
         )
     )
-    case.note("send_owner_link", {"via": owner.masked_contact})
+    unread = row.firm_news_at, row.utility_news_at
+    case.note("send_owner_link", {"via": rules.masked(owner.contact)}, actor=by)
+    row.firm_news_at, row.utility_news_at = unread  # a link does not change the application
+    may_confirm = owner.must_confirm and consent.may_answer
+    is_confirmed = consent.own_answer is not None and consent.own_answer.kind == "confirmed"
     case.emit(
         OwnerLinkIssued,
+        actor=by,
         recipient=owner.contact,
         sealed=seal(secret),
         expires_at=expires_at,
-        asks=asks,
+        asks=may_confirm and not is_confirmed and news == "handling",
+        news=news,
+        due_on=due_on(case),
     )
+
+
+def due_on(case: GuardedCase) -> date | None:
+    """Return the last day for the owner's answer, comments or repair."""
+    if terms := TERMS.get(case.row):
+        return None if case.row.work_status == "closed" else terms.due_on
+    consent = Consent(case)
+    sent_at = consent.owner.sent_at
+    return local_day(sent_at + rules.TIME_TO_ANSWER) if sent_at and consent.is_open else None

@@ -1,13 +1,14 @@
-"""The `owner_link` table."""
+"""Tables of the owner's links and answers."""
 
 from __future__ import annotations
 
 from datetime import datetime
 
-from sqlalchemy import Index
+from sqlalchemy import Index, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from services.cases.model.base import Base
+from services.cases.model.base import Base, Json
+from services.cases.owners.rules import AnswerKind, Subject
 
 
 class OwnerLink(Base):
@@ -21,3 +22,23 @@ class OwnerLink(Base):
     case_id: Mapped[str]
     generation: Mapped[str]
     expires_at: Mapped[datetime]
+    firm_id: Mapped[str | None]
+    """The firm that asked for it; None if staff or the portal sent it."""
+
+
+class OwnerAnswer(Base):
+    """A confirmation, signature or objection. It is never changed."""
+
+    __tablename__ = "owner_answer"
+
+    case_id: Mapped[str] = mapped_column(primary_key=True)
+    position: Mapped[int] = mapped_column(primary_key=True)
+    at: Mapped[datetime]
+    kind: Mapped[AnswerKind] = mapped_column(Text)
+    recipient: Mapped[str]
+    """Where the link was sent. Empty for a signature."""
+    subject: Mapped[Subject | None] = mapped_column(Json(Subject))
+    """None if release 0.4 did not retain it."""
+    firm_name: Mapped[str]
+    reason: Mapped[str]
+    document_id: Mapped[str | None]

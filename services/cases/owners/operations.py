@@ -2,10 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from sqlalchemy import func, select
-
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.contract.errors import ActionNotOpen, FirmNotApproved, OwnerLinkInvalid
@@ -17,101 +13,129 @@ from services.cases.contract.operations.owners import (
     SendOwnerSignature,
 )
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.owners import OwnerPage, OwnerState
-from services.cases.domain.owner import Owner
-from services.cases.owners import links
-from services.cases.owners.model import OwnerLink
-from services.cases.owners.page import may_answer, page_of
+from services.cases.contract.types.owners import OwnerAction, OwnerPage
+from services.cases.owners import links, rules, store
+from services.cases.owners.consent import Consent
+from services.cases.owners.model import OwnerAnswer, OwnerLink
+from services.cases.owners.outcomes import outcome_of
+from services.cases.owners.page import page_of
 from services.cases.store import cases, documents, identity
+from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor, FieldError, InvalidRequest, Nothing
-
-MAX_LINKS_BY_FIRM = 5
 
 
 def send_owner_link(request: SendOwnerLink, work: Work) -> CaseView:
     """Raises CaseNotFound, ActionNotOpen, InvalidRequest. The gateway applies the SMS limits."""
     identity.ensure_used(work, "owner_links")
-    case, owner = _lock(work, request.case_id)
-    contact = request.mobile or request.email
+    case = LockedCase.load(work, request.case_id)
+    row, owner = case.row, Consent(case).owner
+    contact = request.mobile or request.email or owner.contact
+    _ensure_allowed(case, "link" if contact == owner.contact else "choose_recipient")
     if not contact:
-        raise InvalidRequest(errors=[FieldError(field="mobile", code="missing")])
-    sent = work.session.scalar(select(func.count()).where(OwnerLink.case_id == case.row.id)) or 0
-    if case.by_firm and sent >= MAX_LINKS_BY_FIRM:
-        raise InvalidRequest(errors=[FieldError(field="mobile", code="owner_links_spent")])
+        raise _refused("mobile", "missing")
+    sent = store.count_links(work.session, row.id, work.actor.firm_id) if case.by_firm else 0
+    if sent >= rules.MAX_LINKS_BY_FIRM:
+        raise _refused("mobile", "owner_links_spent")
     if contact != owner.contact:
-        owner = owner.model_copy(update={"contact": contact, "generation": new_id()})
-    links.send(case, owner, asks=owner.state == "waiting" and may_answer(case.row, owner))
+        store.OWNER.set(row, owner.redirected(contact))
+        row.plugin_task = Consent(case).firm_task
+    links.send(case, outcome_of(row), by=work.actor)
     return case.view()
 
 
 def send_owner_signature(request: SendOwnerSignature, work: Work) -> CaseView:
-    """Raises CaseNotFound, ActionNotOpen, DocumentNotReady."""
-    case, owner = _lock(work, request.case_id)
-    documents.mark_submitted(work, case.row.id, [request.document_id])
-    _record(case, owner, "signed", {"document_ids": [request.document_id]})
+    """Raises CaseNotFound, ActionNotOpen, DocumentNotReady, InvalidRequest."""
+    case, document_id = LockedCase.load(work, request.case_id), request.document_id
+    _ensure_allowed(case, "signature")
+    file = documents.mark_submitted(work, case.row.id, [document_id])[document_id]
+    used = {each.document_id for each, *_file in store.list_answers(work.session, case.row.id)}
+    is_new = document_id not in {*used, *case.type.attachments(case.row.form)}
+    if file.kind != rules.SIGNATURE_KIND or not is_new:
+        raise _refused("document_id", "not_a_signature")
+    _record(case, "signed", document_id=document_id)
     return case.view()
 
 
 def get_owner_page(request: GetOwnerPage, work: Work) -> OwnerPage:
-    return page_of(*_open(work, request.secret))
+    case = _open(work, request.secret)
+    record_case_read(work, case.row.id)
+    return page_of(case)
 
 
 def answer_as_owner(request: AnswerAsOwner, work: Work) -> Nothing:
-    """Record the answer, which the owner can change until the decision. Raises ActionNotOpen."""
-    case, owner = _open(work, request.secret)
-    if request.confirms and owner.state == "confirmed":
+    """Add an answer; the owner can give another until the decision. Raises ActionNotOpen."""
+    case = _open(work, request.secret)
+    consent = Consent(case)
+    if request.confirms and consent.own_answer and consent.own_answer.kind == "confirmed":
         return Nothing()
-    if not may_answer(case.row, owner) or (request.confirms and case.row.repair):
+    if not consent.may_answer or (request.confirms and not consent.owner.must_confirm):
         raise ActionNotOpen(action="answer_as_owner", status=case.row.status, reason="status")
     if request.confirms:
-        _record(
-            case, owner, "confirmed", {"via": owner.masked_contact, "agent": case.row.firm.name}
-        )
+        _record(case, "confirmed")
     elif request.reason:
-        _record(case, owner, "objected", {"via": owner.masked_contact, "reason": request.reason})
+        _record(case, "objected", reason=request.reason)
     else:
-        raise InvalidRequest(errors=[FieldError(field="reason", code="missing")])
+        raise _refused("reason", "missing")
     return Nothing()
 
 
-def _lock(work: Work, case_id: str) -> tuple[LockedCase, Owner]:
-    """Lock a case that has an owner. A firm must not override the owner's answer."""
-    case = LockedCase.load(work, case_id)
-    row, owner = case.row, case.row.owner
+def _ensure_allowed(case: LockedCase, action: OwnerAction) -> None:
     if case.by_firm:
         case.ensure_applicant()
-        if not work.actor.firm_approved:
+        if not case.actor.firm_approved:
             raise FirmNotApproved
-    if owner is None or (
-        case.by_firm and not (owner.state == "waiting" and may_answer(row, owner))
-    ):
-        raise ActionNotOpen(action="ask_owner", status=row.status, reason="status")
-    return case, owner
+    if action not in Consent(case).actions:
+        raise ActionNotOpen(action="ask_owner", status=case.row.status, reason="status")
 
 
-def _open(work: Work, secret: str) -> tuple[LockedCase, Owner]:
+def _open(work: Work, secret: str) -> LockedCase:
     """Lock the link's case for an anonymous actor, ignoring any session on the device."""
     link = work.session.get(OwnerLink, links.hash_of(secret))
     if link is None or link.expires_at <= work.now:
         raise OwnerLinkInvalid
     row = cases.lock_for_event(work.session, link.case_id, link.utility)
-    if row is None or row.owner is None or row.owner.generation != link.generation:
+    owner = store.OWNER.get(row) if row else None
+    if row is None or owner is None or owner.generation != link.generation:
         raise OwnerLinkInvalid
     if not identity.uses(work.session, link.utility, "owner_links"):
         raise OwnerLinkInvalid
     work.actor = Actor(utility=link.utility)
-    return LockedCase(work, row), row.owner
+    return LockedCase(work, row)
 
 
-def _record(case: LockedCase, owner: Owner, state: OwnerState, facts: dict[str, Any]) -> None:
-    row, now = case.row, case.work.now
-    answer = {"state": state, "answered_at": now, "reason": facts.get("reason", "")}
-    row.owner = owner.model_copy(update={**answer, "answers": owner.answers + 1})
-    case.note(f"owner_{state}", facts)
-    case.emit(OwnerAnswered, state=state, document_ids=facts.get("document_ids", []))
-    if state == "objected":
-        row.utility_news_at = now
-    case.work.session.flush()  # objections are read with SQL
-    intake.accept_if_ready(case.work, row)
+def _record(
+    case: LockedCase, kind: rules.AnswerKind, *, reason: str = "", document_id: str | None = None
+) -> None:
+    row, work, consent = case.row, case.work, Consent(case)
+    recipient = "" if document_id else consent.owner.contact
+    answer = OwnerAnswer(
+        case_id=row.id,
+        position=len(consent.answers) + 1,
+        at=work.now,
+        kind=kind,
+        recipient=recipient,
+        subject=consent.subject,
+        firm_name=row.firm.name,
+        reason=reason,
+        document_id=document_id,
+    )
+    work.session.add(answer)
+    files = [document_id] if document_id else []
+    agent = row.firm.name if kind == "confirmed" else ""
+    facts = {
+        "via": rules.masked(recipient),
+        "agent": agent,
+        "reason": reason,
+        "document_ids": files,
+    }
+    case.note(f"owner_{kind}", {name: fact for name, fact in facts.items() if fact})
+    case.emit(OwnerAnswered, state=kind, document_ids=files)
+    if kind == "objected":
+        row.utility_news_at = work.now
+    work.session.flush()  # objections are read with SQL
+    intake.accept_if_ready(work, row)
+
+
+def _refused(field: str, code: str) -> InvalidRequest:
+    return InvalidRequest(errors=[FieldError(field=field, code=code)])

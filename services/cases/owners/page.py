@@ -1,58 +1,89 @@
-"""What an owner's link shows. It may be forwarded, so it has no person's name and no file."""
+"""What an owner's link shows."""
 
 from __future__ import annotations
 
+from itertools import takewhile
+
 from services.cases.case.guarded import GuardedCase
-from services.cases.case.visible import shared_fields
-from services.cases.contract.types.owners import OwnerDecision, OwnerPage
-from services.cases.domain.owner import Owner
+from services.cases.case.visible import VisibleCase, shared_fields
+from services.cases.contract.types.owners import OWNER_LETTERS, OwnerDecision, OwnerPage, OwnerState
 from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.domain.withheld import Withheld
 from services.cases.fees import charges
-from services.cases.model import Case
-
-MAX_ANSWERS = 10
-"""Each answer is a journal entry and a mail."""
-
-
-def may_answer(row: Case, owner: Owner) -> bool:
-    is_ordered = bool(row.repair and row.repair.ordered_at)
-    return row.status in BEING_HANDLED and not is_ordered and owner.answers < MAX_ANSWERS
+from services.cases.owners import links
+from services.cases.owners.consent import Consent
+from services.cases.owners.outcomes import outcome_of
+from services.cases.repair_orders import notices
+from services.cases.repair_orders.store import TERMS
+from services.cases.store import cases
 
 
-def page_of(case: GuardedCase, owner: Owner) -> OwnerPage:
+def page_of(case: VisibleCase) -> OwnerPage:
     """Build the page, without the text that is shielded from the parties."""
-    row, repair = case.row, case.row.repair
+    row, consent, terms = case.row, Consent(case), TERMS.get(case.row)
+    described = str((row.withheld or Withheld()).form(row.form).get("description", ""))
     page = OwnerPage(
         case_id=row.id,
         number=row.number or "",
         type_title=row.type_title,
         summary=case.type.definition.summary,
         place=row.place,
-        firm=row.firm.name,
-        fee=None if repair else charges.of_case(case.work.session, row),
+        firm=row.firm.name if row.firm_id else "",
+        fee=charges.due_for(case.work.session, row),
         status=row.status,
         noted=shared_fields(row)["noted"],
-        state=owner.state,
-        may_answer=may_answer(row, owner),
-        description=row.form.get("description", "") if repair else "",
-        respond_by=repair.respond_by if repair else None,
-        repair_by=repair.repair_by if repair else None,
+        state=_own_state(consent),
+        may_answer=consent.may_answer,
+        description=described if terms else "",
+        respond_by=terms.respond_by if terms else None,
+        repair_by=terms.repair_by if terms else None,
         decision=_decision(case),
+        outcome=outcome_of(row),
+        work="" if terms else described,
+        answer=consent.own_answer and consent.own_answer.model_copy(update={"recipient": ""}),
+        is_asked_again=bool(consent.own_answers) and consent.own_answer is None,
+        answer_by=links.due_on(case),
+        letters=_letters(consent),
+        order=notices.view(case, for_staff=False).order if notices.is_notice(case) else None,
+        zone=case.zone_contact,
     )
     return row.withheld.mask(page, "nb") if row.withheld else page
 
 
+def _own_state(consent: Consent) -> OwnerState:
+    """Return the state for this recipient, who does not inherit another's answer."""
+    if own := consent.own_answer:
+        return own.kind
+    if consent.state == "signed":
+        return "signed"
+    return "waiting" if consent.owner.must_confirm else "informed"
+
+
 def _decision(case: GuardedCase) -> OwnerDecision | None:
-    decision, repair = case.row.decision, case.row.repair
-    made = repair if repair and repair.ordered_at else decision
-    if made is None:
+    decision = case.row.decision
+    if decision is None:
         return None
     return OwnerDecision(
-        outcome=decision.outcome if decision else "order",
-        text=made.text,
-        conditions=decision.all_conditions if decision else [],
-        legal_basis=made.legal_basis,
-        appeal_until=made.appeal_until,
+        outcome=decision.outcome,
+        text=decision.text,
+        conditions=decision.all_conditions,
+        legal_basis=decision.legal_basis,
+        appeal_until=decision.appeal_until,
         appeal_weeks=case.type.definition.appeal_weeks,
         appeal_body=case.appeal_body,
     )
+
+
+def _letters(consent: Consent) -> dict[str, str]:
+    """Return the latest letter of each kind, unless it is set aside or may be another's."""
+    row, corrected_at = consent.row, consent.owner.corrected_at
+    history = reversed(cases.list_history(consent.case.work.session, row.id))
+    latest = takewhile(lambda x: row.is_ex_officio or x.status not in BEING_HANDLED, history)
+    letters = {
+        step.facts["letter"]: step.facts["document_id"]
+        for step in reversed(list(latest))
+        if step.action == "issue_letter" and step.facts["letter"] in OWNER_LETTERS
+        if corrected_at is None or step.at >= corrected_at
+    }
+    ended = {"repair_order": not row.decision, "completion": outcome_of(row) != "completed"}
+    return {kind: document_id for kind, document_id in letters.items() if not ended.get(kind)}

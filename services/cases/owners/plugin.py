@@ -7,48 +7,82 @@ from typing import Any
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Change, Plugin, RuleVerdict
-from services.cases.contract.events.firms_on_case import FirmChangedOnCase
-from services.cases.domain.owner import Owner
-from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.contract.events.owners import OwnerLinkIssued
 from services.cases.owners import links
+from services.cases.owners.consent import Consent
+from services.cases.owners.outcomes import news_in
+from services.cases.owners.rules import Owner
+from services.cases.owners.store import OWNER
+from services.cases.store import identity, utility_rules
 from services.chassis.messages import Event
-from services.documents.contract.events import LetterIssued
 
 
 class Owners(Plugin):
-    """Expects the owner's confirmation, and sends the owner a link to each letter."""
+    """Asks the owner to confirm, and sends the owner a link at each outcome."""
 
     objections_sql = """
-        SELECT 'owner_' || (c.owner ->> 'state'), c.owner ->> 'answers', '',
-            (c.owner ->> 'answered_at')::timestamptz, c.owner ->> 'reason', NULL
-        WHERE c.owner ->> 'state' IN ('waiting', 'objected') AND c.status = ANY(%(being_handled)s)
+        SELECT 'owner_objected', position::text, '', at, reason, NULL FROM owner_answer
+        WHERE case_id = c.id AND kind = 'objected'
+            AND c.status = ANY(%(being_handled)s) AND c.decision IS NULL
+        UNION ALL
+        SELECT 'owner_waiting', (SELECT count(*) FROM owner_answer WHERE case_id = c.id)::text,
+            '', NULL, '', NULL
+        WHERE c.plugin_task = 'owner_waiting'
     """
 
     def on_transition(self, case: LockedCase, change: Change) -> None:
-        if change.action == "submit":
-            links.expect_confirmation(case)
+        row, session = case.row, case.work.session
+        if change.action == "send_advance_notice":
+            OWNER.set(row, Owner(contact=links.contact_in(row.form)))
+        elif (
+            change.action == "submit"
+            and row.type in utility_rules.get(session, row.utility).owner_confirms
+            and identity.uses(session, row.utility, "owner_links")
+        ):
+            contact = links.contact_in(case.type.visible(row.form))
+            OWNER.set(row, Owner(must_confirm=True, contact=contact))
 
     def on_form_changed(self, case: LockedCase, before: dict[str, Any]) -> None:
-        row = case.row
-        if row.owner and not row.addressee and _subject(case, before) != _subject(case, row.form):
-            row.owner = Owner()
+        """Follow a corrected contact, and stop writing to someone who may not be the owner."""
+        row, consent = case.row, Consent(case)
+        given, owner = links.contact_in(row.form), consent.owner
+        is_other = _identity(case, before) != _identity(case, row.form)
+        is_redirected = given != links.contact_in(before)
+        if consent.stored is None or not (is_other or is_redirected):
+            return
+        has_objected = any(each.kind == "objected" for each in consent.own_answers)
+        stays = has_objected if is_other else consent.is_recipient_fixed
+        if not (owner.must_confirm and stays):
+            owner = owner.redirected(given if is_redirected else "")
+            owner = owner.model_copy(update={"asked_about": None})
+        if is_other:
+            owner = owner.model_copy(update={"corrected_at": case.work.now})
+        OWNER.set(row, owner)
 
     def on_event(self, case: LockedCase, event: Event) -> None:
-        row = case.row
-        if isinstance(event, LetterIssued) and event.letter in links.ANNOUNCED_LETTERS:
-            links.announce_letter(case)
-        is_transfer = isinstance(event, FirmChangedOnCase) and row.status in BEING_HANDLED
-        if is_transfer and row.owner and row.owner.state != "objected":
-            row.owner = Owner()
+        row, consent = case.row, Consent(case)
+        if consent.stored is None or isinstance(event, OwnerLinkIssued):
+            return
+        owner, row.plugin_task = consent.owner, consent.firm_task
+        if owner.must_confirm and consent.is_open and owner.asked_about != consent.subject:
+            # An open page of an earlier link must not confirm what it does not show.
+            owner = owner.redirected(owner.contact)
+            OWNER.set(row, owner.model_copy(update={"asked_about": consent.subject}))
+            links.send(case, "handling")
+        elif news := news_in(event, row):
+            links.send(case, news)
 
     def view_fields(self, case: GuardedCase) -> dict[str, Any]:
-        return {"owner": case.row.owner and case.row.owner.view(for_firm=case.by_firm)}
+        consent = Consent(case)
+        return {"owner": consent.stored and consent.view(), "owner_actions": consent.actions}
 
     def rule_verdict(self, case: GuardedCase) -> RuleVerdict:
-        state = case.row.owner.state if case.row.owner else "confirmed"
-        return "allow" if state == "confirmed" else "wait" if state == "waiting" else "refuse"
+        """Wait for an answer. Staff must read a signature."""
+        verdicts: dict[str, RuleVerdict] = {"waiting": "wait", "signed": "refuse"}
+        return verdicts.get(Consent(case).state, "allow")  # an objection blocks by itself
 
 
-def _subject(case: GuardedCase, form: dict[str, Any]) -> tuple[str, list[str]]:
+def _identity(case: GuardedCase, form: dict[str, Any]) -> tuple[str, list[str]]:
     client = case.type.client(form)
-    return client.name if client else "", [each.key for each in case.type.properties(form)]
+    name = client.name if client else str(form.get("owner_name", ""))
+    return name, [each.key for each in case.type.properties(form)]

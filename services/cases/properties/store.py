@@ -20,7 +20,7 @@ METER_FIELDS = (OLD_METER, NEW_METER, "meter_number")
 """The form fields that name a meter, in the order in which the work on them is done."""
 _COLUMNS = (
     *(Case.number, Case.type, Case.type_version, Case.type_title, Case.title, Case.case_class),
-    *(Case.status, Case.waiting_on, Case.form, Case.withheld, Case.decision),
+    *(Case.status, Case.waiting_on, Case.form, Case.withheld, Case.decision, Case.stage),
     *(Case.firm_id, Case.firm_name, Case.firm_orgnr, Case.current_firm, Case.addressee),
     *(Case.created_at, Case.submitted_at, Case.started_at, Case.completed_on),
 )

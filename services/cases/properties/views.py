@@ -53,7 +53,8 @@ class TypedCase:
     @property
     def counts(self) -> bool:
         """Whether its answers describe the property: it is submitted, and not void."""
-        return self.row.submitted_at is not None and self.row.status not in VOID
+        row = self.row
+        return bool(row.submitted_at) and row.status not in VOID and row.stage != "not_accepted"
 
 
 def case_of(row: Case) -> PropertyCase:
@@ -61,6 +62,7 @@ def case_of(row: Case) -> PropertyCase:
     return PropertyCase(
         case_id=row.id,
         noted=row.status == "approved" and row.case_class == "notice" and not row.has_decision,
+        stage=row.stage,
         completed_on=row.completed_on,
         **_same_in_both(row),
     )

@@ -1,62 +1,96 @@
-"""Closing of a repair order by the plumber's notice of completed work."""
+"""The plumber's notice of completed work, and the order that it fulfils."""
 
 from __future__ import annotations
 
-from services.cases.case import records
+from typing import NamedTuple
+
+from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
-from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.case_numbers import full_number
-from services.cases.contract.events.endings import CaseClosed, CaseReopened
-from services.cases.domain.transitions.base import APPROVED
+from services.cases.contract.types.owners import RepairNotice
 from services.cases.model import Case
-from services.cases.repair_orders import store
+from services.cases.repair_orders import order, store
+from services.cases.repair_orders.rules import Fulfils, is_same_place
 from services.cases.store import cases
-from services.chassis.db.work import Work
 
-_REASONS = {
-    "close": "Pålegget er oppfylt. Vi har godtatt meldingen {number} om at arbeidet er gjort.",
-    "reopen": "Pålegget gjelder igjen. Meldingen {number} om arbeidet er ikke lenger godtatt.",
-}
-"""What the owner's letter says, in the language of letters to persons."""
+NUMBER_FIELD = "order_number"
 
 
-def close_answered(notice: LockedCase) -> None:
-    """Close the order that a closed notice answers, which must be on the same property.
+class Match(NamedTuple):
+    """The order that a notice is for."""
 
-    A notice that names no case number answers the property's only open order of its kind.
+    order: Case
+    is_guess: bool
+
+
+def is_notice(case: GuardedCase) -> bool:
+    return NUMBER_FIELD in case.type.fields
+
+
+def find_order(notice: GuardedCase) -> Match | None:
+    """Return the order with the notice's number, which must be at the same address.
+
+    If no order has that number, guess the address's only open order of the notice's kind.
     """
-    row, work = notice.row, notice.work
-    is_refused = row.decision is not None and row.decision.outcome not in APPROVED
-    if "order_number" not in row.form or is_refused:
+    row, session = notice.row, notice.work.session
+    places, number = notice.type.properties(row.form), row.form.get(NUMBER_FIELD, "")
+
+    def is_here(each: Case) -> bool:
+        return is_same_place(GuardedCase(notice.work, each).type.properties(each.form), places)
+
+    if named := store.find(session, row.utility, full_number(str(number)) or ""):
+        return Match(named, is_guess=False) if is_here(named) and not _is_revoked(named) else None
+    found = [
+        each
+        for each in store.list_open_on(session, row.utility, places)
+        if is_here(each) and each.work_status != "closed"
+        if row.form.get("order_kind") in (None, each.form.get("order_kind"))
+    ]
+    return Match(found[0], is_guess=True) if len(found) == 1 else None
+
+
+def fulfil(notice: LockedCase, match: Match) -> None:
+    """Add a notice that has just been accepted to its order."""
+    row, found = notice.row, match.order
+    notice.work.session.refresh(found, with_for_update=True)
+    if _is_revoked(found):
         return
-    number, kind = full_number(str(row.form["order_number"])), row.form.get("order_kind")
-    there = store.lock_on(work.session, row.utility, notice.type.properties(row.form))
-    there = [each for each in there if each.work_status != "closed"]
-    found = [x for x in there if (x.number == number if number else x.form["order_kind"] == kind)]
-    if len(found) == 1:
-        _apply(work, found[0], "close", row)
-        notice.note("close_repair_order", {"case_id": found[0].id})
+    terms = order.terms_of(found)
+    notices = {**terms.notices, row.id: row.number}
+    store.TERMS.set(found, terms.model_copy(update={"notices": notices}))
+    store.FULFILS.set(row, Fulfils(order_id=found.id))
+    notice.note("close_repair_order", {"case_id": found.id, "number": found.number})
+    order.follow_notices(notice.work, found, row.number or "")
 
 
-def reopen_answered(notice: LockedCase) -> None:
-    """Reopen the order that a reopened notice had closed."""
-    row, work = notice.row, notice.work
-    history = cases.list_history(work.session, row.id) if "order_number" in row.form else ()
-    for step in (each for each in history if each.action == "close_repair_order"):
-        order = cases.lock_for_event(work.session, step.facts["case_id"], row.utility)
-        if (
-            order
-            and order.work_status == "closed"
-            and order.repair
-            and order.repair.closed_by == row.id
-        ):
-            _apply(work, order, "reopen", row)
+def take_back(notice: LockedCase, fulfils: Fulfils) -> None:
+    """Remove a notice that is no longer accepted from its order, unless that is disposed of."""
+    row, session = notice.row, notice.work.session
+    store.FULFILS.set(row, None)
+    if found := cases.lock_for_event(session, fulfils.order_id, row.utility):
+        terms = order.terms_of(found)
+        notices = {key: number for key, number in terms.notices.items() if key != row.id}
+        store.TERMS.set(found, terms.model_copy(update={"notices": notices}))
+        order.follow_notices(notice.work, found, row.number or "")
 
 
-def _apply(work: Work, row: Case, action: str, notice: Case) -> None:
-    order, reason = lock_as_system(work, row), _REASONS[action].format(number=notice.number)
-    closed_by = notice.id if action == "close" else ""
-    row.repair = row.repair and row.repair.model_copy(update={"closed_by": closed_by})
-    order.apply(action, facts={"reason": reason})
-    event = CaseClosed if action == "close" else CaseReopened
-    order.emit(event, reason=reason, record=records.of_step(order.last_step))
+def view(notice: GuardedCase, *, for_staff: bool) -> RepairNotice:
+    """Return the order that the notice has fulfilled, or would fulfil if it were accepted now."""
+    work, fulfils = notice.work, store.FULFILS.get(notice.row)
+    if fulfils:
+        found = work.session.get(Case, fulfils.order_id)
+        match = Match(found, is_guess=False) if found else None
+    else:
+        match = find_order(notice)
+    if match is None or (match.is_guess and not for_staff):
+        return RepairNotice()
+    return RepairNotice(
+        order=order.demand(work, match.order),
+        order_id=match.order.id,
+        is_guess=match.is_guess,
+        is_accepted=fulfils is not None,
+    )
+
+
+def _is_revoked(row: Case) -> bool:
+    return row.work_status == "closed" and not order.terms_of(row).notices

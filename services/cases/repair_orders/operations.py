@@ -1,4 +1,4 @@
-"""Operations that send an advance notice and a repair order."""
+"""Operations that give notice of, issue, list and look up repair orders."""
 
 from __future__ import annotations
 
@@ -7,27 +7,29 @@ from datetime import date, timedelta
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.objections import ensure_confirmed
+from services.cases.catalogue.files import read_shared
 from services.cases.catalogue.statutory import statutory_types
-from services.cases.contract.errors import ActionNotOpen
+from services.cases.contract.case_numbers import full_number
+from services.cases.contract.errors import FirmNotApproved
 from services.cases.contract.events.owners import RepairLetterOrdered
+from services.cases.contract.operations.repair_orders import ListRepairOrders, LookUpRepairOrder
 from services.cases.contract.operations.staff_cases import IssueRepairOrder, SendAdvanceNotice
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.enums import Texts
-from services.cases.contract.types.owners import RepairOrder
+from services.cases.contract.types.decisions import DecisionView
+from services.cases.contract.types.owners import RepairDemand, RepairOrderPage, RepairOrderRow
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import appeal_until, local_day
-from services.cases.domain.owner import Owner
+from services.cases.model import Case
+from services.cases.repair_orders import order, store
+from services.cases.repair_orders.rules import Terms, is_named
 from services.cases.store import case_types, cases, identity, zones
+from services.chassis.db import cursors
+from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
-from services.chassis.norway import end_of_day
 
-REPAIR_TITLE: Texts = {
-    "nb": "Pålegg om utbedring",
-    "nn": "Pålegg om utbetring",
-    "en": "Repair order",
-}
 MAX_AHEAD = timedelta(days=1096)
+PAGE_SIZE = 100
 
 
 def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
@@ -38,41 +40,72 @@ def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
         "properties": [request.property.model_dump()],
         "order_kind": request.kind,
         "description": request.description,
+        **({"owner_mobile": request.mobile} if request.mobile else {"owner_email": request.email}),
     }
-    person = request.name, request.postal_address
-    case_type = case_types.get_newest(
-        work.session, work.actor.utility, statutory_types().repair_notice, work.now
-    )
-    case = LockedDraft.begin_for_person(work, case_type, *person, values)
+    session, utility = work.session, work.actor.utility
+    kind = case_types.get_newest(session, utility, statutory_types().repair_order, work.now)
+    case = LockedDraft.begin_for_person(work, kind, request.name, request.postal_address, values)
     row = case.row
-    row.lifecycle, row.status, row.case_class = "repair", "in_progress", "application"
-    row.type_title, row.type_text = REPAIR_TITLE, " ".join(REPAIR_TITLE.values())
     row.submitted_at = row.received_at = row.complete_at = work.now
-    row.caseworker = identity.find_caseworker(work.session, row.utility, work.actor.user_id)
-    row.owner = Owner(state="informed", contact=request.mobile or request.email or "")
-    case.move_to_zone(zones.route(work.session, row.utility, [request.property]))
-    row.number = cases.next_number(work.session, row.utility, work.now)
-    repair = RepairOrder(incident=request.incident, respond_by=request.respond_by)
-    return _send_letter(case, "send_advance_notice", repair)
+    case.move_to_zone(zones.route(session, utility, [request.property]))
+    row.number = cases.next_number(session, utility, work.now)
+    store.TERMS.set(row, Terms(incident=request.incident, respond_by=request.respond_by))
+    case.apply("send_advance_notice")
+    row.caseworker = person = order.find_responsible(case)
+    _send_letter(case)
+    if person and person.person_id != work.actor.user_id:
+        order.assign(case, person)
+    return case.view()
 
 
 def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
     """Raises CaseNotFound, ActionNotOpen, InvalidRequest."""
     case = LockedCase.load(work, request.case_id)
-    row, repair = case.row, case.row.repair
-    if repair is None or row.status != "in_progress":
-        raise ActionNotOpen(action="issue_repair_order", status=row.status, reason="status")
+    case.ensure_open("issue_repair_order")
+    row, terms = case.row, order.terms_of(case.row)
     _ensure_ahead(work, "repair_by", request.repair_by)
     ensure_confirmed(case, request.confirmed_objections)
-    if local_day(work.now) <= repair.respond_by and not (repair.ordered_at or request.sure):
+    if local_day(work.now) <= terms.respond_by and not (row.decision or request.sure):
         raise InvalidRequest(errors=[FieldError(field="sure", code="owner_may_comment")])
-    if row.owner:  # the order has taken any comment into account
-        row.owner = row.owner.model_copy(update={"state": "informed"})
-    order = request.model_dump(include={"text", "legal_basis", "repair_by"})
-    order["ordered_at"], row.appeal = work.now, None
+    case.apply("issue_repair_order")
+    case.set_decision_aside()
+    bodies = {each["value"]: each["label"] for each in read_shared().choices["appeal_body"]}
+    row.appeal = None
+    row.decision = DecisionView(
+        outcome="order",
+        text=request.text,
+        legal_basis=request.legal_basis,
+        decided_by=_author(case),
+        decided_at=work.now,
+        appeal_until=appeal_until(work.now, case.type.definition.appeal_weeks or 3),
+        appeal_body=bodies.get(request.appeal_body),
+    )
     case.start_appeal_period()
-    order["appeal_until"] = appeal_until(work.now, case.type.definition.appeal_weeks or 3)
-    return _send_letter(case, "issue_repair_order", repair.model_copy(update=order))
+    order.update(case, repair_by=request.repair_by, appeal_body=request.appeal_body)
+    _send_letter(case)
+    return case.view()
+
+
+def list_repair_orders(request: ListRepairOrders, work: Work) -> RepairOrderPage:
+    """Raises InvalidRequest for an invalid cursor."""
+    query = store.page(work.actor.utility, cursors.read_time(request.cursor), ended=request.ended)
+    rows, cursor = cursors.paginate(
+        work.session.scalars(query.limit(PAGE_SIZE + 1)).all(),
+        PAGE_SIZE,
+        lambda last: cursors.write(last.expected_by or work.now, last.id),
+    )
+    return RepairOrderPage(items=[_row(each, local_day(work.now)) for each in rows], next=cursor)
+
+
+def look_up_repair_order(request: LookUpRepairOrder, work: Work) -> RepairDemand:
+    if not work.actor.firm_approved:
+        raise FirmNotApproved
+    row = store.find(work.session, work.actor.utility, full_number(request.number) or "")
+    demand = row and order.demand(work, row)
+    if not (row and demand and is_named(demand.property, request.address)):
+        raise InvalidRequest(errors=[FieldError(field="number", code="repair_order_not_found")])
+    record_case_read(work, row.id)
+    return demand
 
 
 def _ensure_ahead(work: Work, field: str, day: date) -> None:
@@ -80,18 +113,31 @@ def _ensure_ahead(work: Work, field: str, day: date) -> None:
         raise InvalidRequest(errors=[FieldError(field=field, code="deadline_range")])
 
 
-def _send_letter(case: LockedCase, action: str, repair: RepairOrder) -> CaseView:
-    case.row.repair, actor, terms = repair, case.actor, case.type.definition
-    case.row.expected_by = end_of_day(repair.repair_by or repair.respond_by)
-    case.update_waiting_on()
-    case.note(action, {})
+def _author(case: LockedCase) -> PersonRef:
+    return PersonRef(person_id=case.actor.user_id, name=case.actor.name)
+
+
+def _send_letter(case: LockedCase) -> None:
     case.emit(
         RepairLetterOrdered,
-        repair=repair,
-        description=case.row.form["description"],
+        repair=order.view(case.row),
+        description=case.row.form.get("description", ""),
         zone=case.zone_contact,
-        decided_by=PersonRef(person_id=actor.user_id, name=actor.name),
-        appeal_weeks=terms.appeal_weeks,
+        decided_by=_author(case),
+        appeal_weeks=case.type.definition.appeal_weeks,
         appeal_body=case.appeal_body,
     )
-    return case.view()
+
+
+def _row(row: Case, today: date) -> RepairOrderRow:
+    terms = order.terms_of(row)
+    return RepairOrderRow(
+        case_id=row.id,
+        number=row.number or "",
+        place=row.place,
+        owner=row.applicant.name,
+        kind=row.form.get("order_kind", "other"),
+        stage=terms.stage(row.status, today),
+        due_on=terms.due_on,
+        responsible=row.caseworker,
+    )

@@ -1,27 +1,48 @@
-"""Queries for open repair orders."""
+"""Queries for repair orders, and what orders and notices store on their cases."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import false, or_, select
+from sqlalchemy import Select, false, or_, select, text, tuple_
 from sqlalchemy.orm import Session
 
+from services.cases.case.plugins import PluginData
 from services.cases.model import Case
-from services.cases.model.case_indexes import OPEN_REPAIR
+from services.cases.repair_orders.rules import Fulfils, Terms
 from services.chassis.norway import Property
 
-
-def lock_overdue(session: Session, now: datetime) -> Sequence[Case]:
-    """Lock a batch of those whose deadline has passed and that are not yet in the queue."""
-    due = select(Case).where(OPEN_REPAIR, Case.waiting_on == "nobody", Case.due_at <= now)
-    return session.scalars(due.limit(50).with_for_update(of=Case, skip_locked=True)).all()
+TERMS, FULFILS = PluginData("repair", Terms), PluginData("fulfils", Fulfils)
+_ORDERS = select(Case).where(text("lifecycle = 'repair'"))  # a literal, for the partial index
+_OPEN = _ORDERS.where(Case.status.in_(("in_progress", "appealed")))
 
 
-def lock_on(session: Session, utility: str, properties: Sequence[Property]) -> Sequence[Case]:
-    """Lock those that concern any of the plots."""
+def lock_neglected(session: Session, now: datetime) -> Sequence[Case]:
+    """Lock the open orders that are due but not yet in the queue, or have nobody responsible."""
+    is_due = (Case.waiting_on == "nobody") & (Case.due_at <= now)
+    found = _OPEN.where(is_due | Case.caseworker_id.is_(None))
+    return session.scalars(found.with_for_update(of=Case, skip_locked=True)).all()
+
+
+def find(session: Session, utility: str, number: str) -> Case | None:
+    return session.scalar(_ORDERS.where(Case.utility == utility, Case.number == number))
+
+
+def list_open_on(session: Session, utility: str, properties: Sequence[Property]) -> Sequence[Case]:
+    """Return the open orders that concern any of the plots."""
     plots = ([each.model_dump(include={"kommunenr", "gnr", "bnr"})] for each in properties)
     there = or_(false(), *(Case.form["properties"].contains(each) for each in plots))
-    found = select(Case).where(OPEN_REPAIR, Case.utility == utility, there)
-    return session.scalars(found.order_by(Case.id).with_for_update(of=Case)).all()
+    return session.scalars(_OPEN.where(Case.utility == utility, there)).all()
+
+
+def page(utility: str, after: tuple[datetime, str] | None, *, ended: bool) -> Select[Case]:
+    """Select the open orders by deadline, or the ended ones with the latest deadline first."""
+    key = tuple_(Case.expected_by, Case.id)
+    if ended:
+        found = _ORDERS.filter_by(status="closed").order_by(Case.expected_by.desc(), Case.id.desc())
+    else:
+        found = _OPEN.order_by(Case.expected_by, Case.id)
+    if after:
+        found = found.where(key < after if ended else key > after)
+    return found.where(Case.utility == utility)

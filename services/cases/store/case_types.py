@@ -95,6 +95,14 @@ def get_newest(session: Session, utility: str, code: str, at: datetime) -> CaseT
     return case_type
 
 
+def get_to_apply_for(session: Session, utility: str, code: str, at: datetime) -> CaseType:
+    """Return the newest version of a type that has applicants. Raises NoSuchCaseType."""
+    case_type = get_newest(session, utility, code, at)
+    if case_type.definition.is_ex_officio:
+        raise NoSuchCaseType
+    return case_type
+
+
 def find_newest(session: Session, utility: str, code: str, at: datetime) -> CaseType | None:
     """Return the newest valid version of a case type, or None if the type does not exist."""
     try:
@@ -103,10 +111,16 @@ def find_newest(session: Session, utility: str, code: str, at: datetime) -> Case
         return None
 
 
-def list_newest(session: Session, utility: str, at: datetime) -> list[CaseType]:
-    """Return the newest valid version of every case type, in catalogue order."""
+def list_newest(
+    session: Session, utility: str, at: datetime, *, ex_officio: bool = False
+) -> list[CaseType]:
+    """Return the newest valid version of every case type, in catalogue order.
+
+    Those that only the utility starts are left out, unless `ex_officio` is set.
+    """
     rows = session.execute(_NEWEST_VALID, {"utility": utility, "at": at}).all()
     types = [get(session, row.code, row.version) for row in rows]
+    types = [each for each in types if ex_officio or not each.definition.is_ex_officio]
     return sorted(
         types, key=lambda case_type: (case_type.definition.order, case_type.definition.code)
     )

@@ -26,6 +26,7 @@ from services.cases.store.access import (
     visible_to,
 )
 from services.chassis.db.planned import PLANNED, run_planned, sql_of
+from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 
@@ -69,22 +70,33 @@ _HISTORY = (
 
 
 def get(work: Work, case_id: str) -> Case:
-    """Return a case that the actor may see. Raises CaseNotFound."""
-    case = find(work, case_id)
+    """Return a case that the actor may see, and log the read. Raises CaseNotFound."""
+    case = read(work, case_id)
     if case is None:
         raise CaseNotFound
     return case
 
 
+def read(work: Work, case_id: str) -> Case | None:
+    """Return the case and log the read, or return None if the actor may not see it."""
+    case = find(work, case_id)
+    if case and case.submitted_at:
+        record_case_read(work, case_id)
+    return case
+
+
 def find(work: Work, case_id: str) -> Case | None:
-    """Return the case, or None if it does not exist or the actor may not see it."""
+    """Return a case that the actor may see, unlogged: to refer to it, not to show it."""
     return _select_visible(work, case_id, lock=False)
 
 
 def is_visible(work: Work, case_id: str) -> bool:
-    """Return whether the actor may see the case, without loading it."""
+    """Return whether the actor may see the case, and log the read, without loading the case."""
     requested = {**parameters(work.actor), "case_id": case_id}
-    return bool(run_planned(work.session, _is_visible(side_of(work.actor)), requested))
+    found = run_planned(work.session, _is_visible(side_of(work.actor)), requested)
+    if found and found[0][0]:
+        record_case_read(work, case_id)
+    return bool(found)
 
 
 def ensure_visible(work: Work, case_id: str) -> None:
@@ -96,7 +108,7 @@ def ensure_visible(work: Work, case_id: str) -> None:
 @cache
 def _is_visible(side: Side) -> str:
     return sql_of(
-        select(Case.id).where(Case.id == bindparam("case_id"), visible_to(side).is_(True))
+        select(Case.submitted_at).where(Case.id == bindparam("case_id"), visible_to(side).is_(True))
     )
 
 

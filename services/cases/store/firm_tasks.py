@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from functools import cache
-from typing import Any
+from typing import Any, get_args
 
 from sqlalchemy import ColumnElement, Text, and_, case, func, null, or_, select
 from sqlalchemy.dialects.postgresql import ARRAY, array
@@ -38,7 +38,7 @@ def _conditions() -> dict[FirmTask, ColumnElement[bool]]:
     types_with_work = select(CaseTypeVersion.code).where(
         CaseTypeVersion.utility.in_(["", UTILITY]), CaseTypeVersion.has_work
     )
-    return {
+    return {task: Case.plugin_task == task for task in get_args(FirmTask)} | {
         "question": Case.firm_asked_at.is_not(None),
         "deficiency": and_(firms_turn, Case.status == "information_requested"),
         "correction": and_(firms_turn, Case.status.in_([*TO_BE_BUILT, "documentation_returned"])),

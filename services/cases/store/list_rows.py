@@ -12,7 +12,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.drafts import Edited
-from services.cases.contract.types.enums import CaseClass, FirmTask, Status, Texts, WaitingOn
+from services.cases.contract.types.enums import CaseClass, FirmTask, Stage, Status, Texts, WaitingOn
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import ApplicantView, ClientView, FirmRef, PersonRef
 from services.cases.model import Case, CaseSeen, Zone, shown_names
@@ -31,6 +31,7 @@ class ListedCase(NamedTuple):
     type_title: Texts
     title: str
     status: Status
+    stage: Stage | None
     case_class: CaseClass
     waiting_on: WaitingOn
     firm_id: str

@@ -12,6 +12,7 @@ from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.case import CaseView
 from services.cases.model import Case, KnownFirm, PreviousFirm
 from services.cases.store.access import is_firm_reader
+from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.norway import Property
@@ -46,6 +47,7 @@ def get(work: Work, case_id: str) -> PreviousFirm:
     )
     if previous is None:
         raise CaseNotFound
+    record_case_read(work, case_id)
     return previous
 
 

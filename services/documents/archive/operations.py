@@ -82,7 +82,7 @@ def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
 
 @autocommit
 def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
-    cases.find(work.session, work.actor, request.case_id)
+    cases.read(work, request.case_id)
     known = archive_cases.find_number(work.session, request.case_id)
     items = desk.list_for_case(work.session, request.case_id)
     return CaseArchive(archive_number=known.number if known else "", items=list(items))

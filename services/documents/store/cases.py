@@ -15,6 +15,8 @@ from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.events.routing import CaseRouted
 from services.chassis.db.planned import PLANNED, run_planned
+from services.chassis.db.reads import record_case_read
+from services.chassis.db.work import Work
 from services.chassis.i18n import Language
 from services.chassis.messages import Actor
 from services.documents.contract.errors import CaseUnknown
@@ -148,6 +150,14 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
     ).one_or_none()
     if found is None:
         raise CaseUnknown
+    return found
+
+
+def read(work: Work, case_id: str, *, or_previous: bool = False) -> CaseAccess:
+    """Return a case like `find`, and log the read. Drafts and folders are not logged."""
+    found = find(work.session, work.actor, case_id, or_previous=or_previous)
+    if found.received and found.type:
+        record_case_read(work, case_id)
     return found
 
 

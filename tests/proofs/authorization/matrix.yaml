@@ -1989,12 +1989,27 @@
   routes:
     POST /saker/{case_id}/eier: {form: {email: eier@grense.example}}
 
-- rule: The writers of an approved firm look up a meter
+- rule: The writers of an approved firm look up a meter or a repair order
   of: contractor
   in: [firm_admin, applicant, key, other]
   else: 403
   routes:
     POST /api/v1/meter-lookups: {body: {property: {kommunenr: "4601", gnr: 1, bnr: 1}}}
+    GET /api/v1/repair-orders/lookup: {query: {number: VA-2020-1, address: Storgata 1}}
+
+- rule: The same users look up a repair order on its page
+  of: contractor
+  in: [firm_admin, applicant, other]
+  else: 403
+  routes:
+    POST /palegg: {form: {number: VA-2020-1, address: Storgata 1}}
+
+- rule: The writers of any firm open the look-up of repair orders
+  of: contractor
+  in: [firm_admin, applicant, foreign]
+  else: 403
+  routes:
+    GET /palegg:
 
 - rule: Administrators read a case's meter swaps
   of: operator
@@ -2049,6 +2064,8 @@
   routes:
     GET /klager-uten-vedtak:
     GET /api/v1/operator/unlinked-appeals:
+    GET /palegg:
+    GET /api/v1/operator/repair-orders:
 
 - rule: Caseworkers, approvers and archivists post letters
   of: operator

@@ -24,7 +24,7 @@ from tests.storage.cases.people import ADMINISTRATOR
 @cache
 def shipped_types() -> list[CaseType]:
     """Return the built-in case types, read once for all tests."""
-    return [CaseType(source) for source in read_types()]
+    return [CaseType(source) for source in (*read_types(), *read_types(group="ex_officio"))]
 
 
 @cache

@@ -214,7 +214,7 @@ def test_audit_log_filters_by_person_tag_stream_and_chain(driver: Driver, case: 
     assert tags(person_id=CASEWORKER.user_id) == {"case_assigned.v1", "message_sent.v1"}
     assert tags(tag="case_assigned") == {"case_assigned.v1"}
     assert tags(chain="case:unknown") == set()
-    assert tags(stream="tries") == set()
+    assert tags(stream="tries") == {"case_opened"}
     assert "case_submitted.v1" in tags(stream="changes", chain=f"case:{case.case_id}")
 
 

@@ -36,12 +36,14 @@ from services.documents.contract.operations import LiftShielding, ShieldDocument
 from services.identity.contract.operations.privacy import EraseMe
 from services.identity.contract.operations.users import ReleasePhone
 from services.notify.contract.operations.public_notices import GetOrderNotice, PublishPublicNotice
+from tests.storage.lives.model import OwnerAnswer
 from tests.storage.lives.other_cases import OtherCases
 from tests.storage.lives.portal import START
 from tests.storage.lives.town import ORGNRS
 from tests.support.arkivmelding import receipt
 from tests.support.markers import text_of
 
+HANDLED = ("in_progress", "supplemented", "awaiting_approval")
 DAYS = (date(2027, 1, 19), date(2027, 1, 21), date(2027, 1, 26))
 
 
@@ -52,11 +54,12 @@ class Life:
         self.on = {"case_id": town.case_id}
         self.case, self.entries = self.call("staff", GetCase(**self.on)), town.entries()
         self.others = OtherCases(town)
-        self.submitted = self.case.values
+        self.submitted, self.model.asked_about = self.case.values, self.model.subject
         self.archived, self.written = "", set(self.model.texts.values())
 
     def do(self, who, request, *texts):
         """Send a command. Its `texts` belong to the first journal entry that it makes."""
+        self._earlier_links = len(self.links())
         reply, known = self.call(who, request), len(self.entries)
         self.town.settle()
         self.case, self.entries = self.call("staff", GetCase(**self.on)), self.town.entries()
@@ -111,9 +114,14 @@ class Life:
         self.do(
             "c", AnswerAsOwner(secret=self.links()[-1], confirms=confirms, reason=reason), *texts
         )
+        given = OwnerAnswer(self.model.owner_contact, self.model.subject, *texts or [None])
+        self.model.owner_answers.append(given)
 
-    def _reset_owner(self):
-        self.model.owner_contact, self.model.revoked_links = "", len(self.links())
+    def _ask_owner_again(self):
+        """End the links from before the last command, if the case needs a new confirmation."""
+        model = self.model
+        if self.case.status in HANDLED and model.asked_about != model.subject:
+            model.asked_about, model.revoked_links = model.subject, self._earlier_links
 
     def note(self):
         text = self.model.write("note", "staff")
@@ -140,8 +148,10 @@ class Life:
         answer = Answer(item_id=item_id, text=str(reply), value=str(value))
         self.do(firm, SupplementCase(**self.on, answers=[answer]), reply, value)
         model.answers[field] = value
-        if field == "owner_name":
-            self._reset_owner()
+        objectors = [each.recipient for each in model.owner_answers if each.objection]
+        if field == "owner_name" and model.owner_contact not in objectors:
+            model.owner_contact = ""
+        self._ask_owner_again()
         self.do("staff", AcceptSupplement(**self.on))
 
     def propose(self, outcome):
@@ -173,6 +183,7 @@ class Life:
 
     def settle_appeal(self, command):
         self.explain("approver", command, kind="ruling")
+        self._ask_owner_again()
 
     def join(self, firm):
         invitation = InviteParty(**self.on, orgnr=ORGNRS[firm], role="UTF", right="contribute")
@@ -194,9 +205,7 @@ class Life:
         self.explain("approver", TransferCase, orgnr=ORGNRS[firm], confirmations=confirmed)
         model.former[model.applicant], model.applicant = len(model.texts), firm
         model.former.pop(firm, None)
-        is_undecided = self.case.status in ("in_progress", "awaiting_approval")
-        if is_undecided and self.case.owner.state != "objected":
-            self._reset_owner()
+        self._ask_owner_again()
         model.parties.discard(firm)
         model.answers.pop("own_reference", None)
         model.add_readers()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 FIRMS = ("a", "b", "c")
 FIRM_OF = {"a": "a", "b": "b", "c": "c", "fitter": "a", "firm key": "a"}
@@ -39,6 +40,12 @@ class Text:
         return f"zqk{self.number}x zqv{self.number}x"
 
 
+class OwnerAnswer(NamedTuple):
+    recipient: str
+    subject: tuple
+    objection: Text | None
+
+
 @dataclass
 class Model:
     texts: dict[int, Text] = field(default_factory=dict)
@@ -53,8 +60,26 @@ class Model:
     placed_by: dict[str, str] = field(default_factory=dict)
     is_disposed: bool = False
     owner_contact: str = ""
+    owner_answers: list[OwnerAnswer] = field(default_factory=list)
+    asked_about: tuple | None = None
+    """The `subject` that the owner's working links were sent for."""
     revoked_links: int = 0
     """How many of the owner's first links must no longer work."""
+
+    @property
+    def subject(self):
+        """What a confirmation is for: this firm, this owner and this work."""
+        return self.applicant, str(self.answers["owner_name"]), str(self.answers["description"])
+
+    @property
+    def owner_state(self):
+        """A later answer replaces an objection. A confirmation is for one recipient and subject."""
+        answers = self.owner_answers
+        since = max((at for at, x in enumerate(answers, 1) if x.objection), default=0)
+        if answers and since == len(answers):
+            return "objected"
+        confirmed = OwnerAnswer(self.owner_contact, self.subject, None)
+        return "confirmed" if confirmed in answers[since:] else "waiting"
 
     def write(self, kind, author):
         text = Text(len(self.texts) + 1, kind, author, readers={self.applicant, *self.parties})

@@ -35,7 +35,7 @@ def days(count):
 class OtherCases:
     def __init__(self, town):
         self.town, self.swaps, self.orders, self.replies = town, {}, {}, {}
-        self.meter = 1000
+        self.meter, self.revoked = 1000, set()
 
     def call(self, request, who="staff"):
         reply = self.town.call(who, request)
@@ -83,9 +83,9 @@ class OtherCases:
         found = self.town.call(who, ListDocuments(case_id=case.case_id)).items
         return sorted(found, key=lambda each: each.journal_number)
 
-    def give_notice(self, **more):
+    def give_notice(self, who="staff", **more):
         given = {"property": PLACE, "kind": "leak", "description": "Lekker", "respond_by": days(21)}
-        case = self.call(SendAdvanceNotice(**TO, **given | more))
+        case = self.call(SendAdvanceNotice(**TO, **given | more), who)
         self.orders[case.case_id] = case.number
         return case
 
@@ -101,10 +101,25 @@ class OtherCases:
     def report_repair(self, case_id, **values):
         reply = self.register("PALEGG", **{"order_number": self.orders[case_id]} | values)
         self.call(CloseCase(case_id=reply.case_id, sure=True))
-        self.replies[case_id] = reply.case_id
+        self.replies[reply.case_id] = case_id
+        return reply
 
-    def undo_repair(self, case_id):
-        self.call(ReopenNotice(case_id=self.replies.pop(case_id), reason="Feil melding"))
+    def report_elsewhere(self, case_id):
+        """Accept a notice from the neighbour on the same plot, or with the number on another."""
+        number, neighbour = self.orders[case_id], PLACE | {"address": "Storgata 3", "snr": 2}
+        for given, place in (("vet ikke", neighbour), (number, PLACE | {"bnr": 124})):
+            reply = self.register(
+                "PALEGG", order_number=given, order_kind="leak", properties=[place]
+            )
+            self.call(CloseCase(case_id=reply.case_id, sure=True))
+
+    def revoke_order(self, case_id):
+        self.call(CloseCase(case_id=case_id, reason="Feil eiendom", sure=True))
+        self.revoked.add(case_id)
+
+    def undo_repair(self, notice_id):
+        self.call(ReopenNotice(case_id=notice_id, reason="Feil melding"))
+        del self.replies[notice_id]
 
     def swap_meter(self):
         row = {"number": str(self.meter), "address": PLACE["address"]}
@@ -122,8 +137,12 @@ class OtherCases:
 
     def check(self):
         for case_id in self.orders:
-            is_closed = self.town.call("staff", GetCase(case_id=case_id)).status == "closed"
-            assert is_closed == (case_id in self.replies)
+            order = self.town.call("staff", GetCase(case_id=case_id))
+            is_fulfilled = case_id in self.replies.values()
+            assert (order.status == "closed") == (is_fulfilled or case_id in self.revoked), (
+                "an order"
+            )
+            assert (order.stage == "fulfilled") == is_fulfilled
         exports = self.town.call("staff", ExportMeterSwaps()).exports
         lines = [
             x

@@ -10,12 +10,13 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.dialogue import ListMessages
 from services.cases.contract.operations.feed import ReadFeed
 from services.cases.contract.operations.fees import GetInvoiceBasis
-from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reading import GetCase, ListCases
 from services.chassis import clock
 from services.chassis.messages.trail import ListTrailRequest
 from services.chassis.norway import at_local_time
 from services.identity.contract.operations.calendars import CheckCalendarAddress
 from services.notify.contract.operations.public_notices import GetOrderNotice
+from tests.storage.lives.life import HANDLED
 from tests.storage.lives.model import AUDITED, FIRMS, PRIVATE
 from tests.storage.lives.town import ORGNRS
 from tests.support.markers import EXPIRING_TABLES
@@ -115,7 +116,7 @@ def disposal_reaches_every_service(life):
         assert life.town.portal.tables_with("zq[kv][0-9]+x") <= {*EXPIRING_TABLES, "cases.audit"}
 
 
-def owner_reads_only_the_decision(life):
+def owner_reads_only_the_work_and_the_outcome(life):
     model = life.model
     for at, secret in enumerate(life.links()):
         page = life.town.get("public", f"/eier/{secret}")
@@ -123,8 +124,25 @@ def owner_reads_only_the_decision(life):
         assert page.status_code == (200 if is_valid else 404)
         assert PRIVATE not in page.text
         for text in model.found_in(page.text):
-            assert text.kind in ("decision", "condition")
+            own = [x.objection for x in model.owner_answers if x.recipient == model.owner_contact]
+            assert text.kind in ("decision", "condition", "description") or text in own
             assert text.entry not in model.shielded
+
+
+def objections_remain_for_staff(life):
+    if life.case.status in HANDLED:
+        written = [str(x.objection) for x in life.model.owner_answers if x.objection]
+        shown = [x.text for x in life.case.objections if x.kind == "owner_objected"]
+        assert sorted(shown) == sorted(written), "an objection is lost"
+
+
+def confirmation_is_for_this_firm_and_work(life):
+    if life.case.status in HANDLED:
+        state = life.model.owner_state
+        assert life.case.owner.state == state, "the owner's state"
+        assert ("owner_waiting" in life.case.objection_kinds) == (state == "waiting")
+        listed = life.call(life.model.applicant, ListCases(q=life.town.number)).items
+        assert listed[0].tasks == ([] if state == "confirmed" else [f"owner_{state}"])
 
 
 def repairs_and_swaps_follow_their_notices(life):
@@ -132,7 +150,9 @@ def repairs_and_swaps_follow_their_notices(life):
 
 
 PROMISES = (
-    owner_reads_only_the_decision,
+    objections_remain_for_staff,
+    confirmation_is_for_this_firm_and_work,
+    owner_reads_only_the_work_and_the_outcome,
     repairs_and_swaps_follow_their_notices,
     answers_are_unchanged,
     applicant_reads_its_case,

@@ -8,6 +8,7 @@ import pytest
 
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm
+from services.cases.contract.operations.endings import CloseCase
 from services.cases.contract.operations.feed import ReadFeed
 from services.cases.contract.operations.meters import ImportMeters, LookUpMeter
 from services.chassis import clock
@@ -85,3 +86,11 @@ def test_an_exported_swap_survives_a_stale_file_and_is_reversed_when_undone(life
     assert (first[-1], second[-1]) == ("bytte", "angret")
     changes = [x.type for x in life.call("staff", ReadFeed()).items if "meter" in x.type]
     assert changes == ["case.meter_swapped", "case.meter_swap_undone"]
+
+
+def test_a_swap_that_is_closed_without_acceptance_is_not_on_the_property_page(life):
+    case = life.others.register("VMAL", meter_work="replace", new_meter_number="55500123")
+    assert "55500123" in life.town.shown("/eiendommer/4601-164-123")
+    life.others.call(CloseCase(case_id=case.case_id, sure=True))
+
+    assert "55500123" not in life.town.shown("/eiendommer/4601-164-123")

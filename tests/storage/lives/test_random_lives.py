@@ -41,7 +41,8 @@ def possible_steps(life):
     is_running = status not in ("refused", "closed", "withdrawn")
     is_forwarded = status == "appealed" and case.appeal.sent_on_at
     kinds = ["tapping"] if any(x.kind != "tapping" for x in orders) else ["shut_off", "tapping"]
-    open_repairs = [x for x in life.others.orders if x not in life.others.replies]
+    repairs = [x for x in life.others.orders if x not in life.others.revoked]
+    open_repairs = [x for x in repairs if x not in life.others.replies.values()]
     steps = {
         "shield": (4, entries, ["party", "party", "public"]),
         "lift": (1, model.shielded),
@@ -56,7 +57,9 @@ def possible_steps(life):
         "others.register": (0.5,),
         "others.give_notice": (1,),
         "others.order_repair": (2, open_repairs),
-        "others.report_repair": (2, open_repairs),
+        "others.report_repair": (4, repairs),
+        "others.report_elsewhere": (1, open_repairs),
+        "others.revoke_order": (0.5, open_repairs),
         "others.undo_repair": (2, life.others.replies),
         "others.swap_meter": (1,),
         "others.undo_swap": (2 * bool(life.others.swaps),),

@@ -35,6 +35,7 @@ from services.identity.contract.operations.login import BeginLogin, CompleteFact
 from services.identity.contract.operations.people import ImportPerson
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.people.actors import signer
+from services.notify.delivery.messages.rendering import email_of
 from tests.journeys.visitor import PASSWORD
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.lives.model import FIRM_OF, FIRMS, Model
@@ -50,6 +51,7 @@ ROLES = {
     "staff": ["caseworker", "zone_operator", "duty_officer", "archivist", "administrator"],
     "approver": ["approver", "archivist"],
 }
+FILE = r"\.(pdf|jpg)"
 PRICED = ("case:SAN", "order:shut_off", "order:turn_on", "order:tapping")
 
 
@@ -136,6 +138,13 @@ class Town:
         assert file.status_code == 200, file.text
         return " ".join(text_of(file.content).split())
 
+    def mail_to(self, address):
+        """Return the subject and text of each mail that is queued for an address, oldest first."""
+        queued = 'SELECT recipient, message, "values" FROM delivery ORDER BY id'
+        rows = [row[1:] for row in self.portal.sql("notify", queued) if row[0] == address]
+        mails = (email_of(key, "nb", values | {"utility": "Fjordby"}, {}) for key, values in rows)
+        return [" ".join(f"{mail.subject} {mail.text}".split()) for mail in mails]
+
     def letter(self, case_id, kind):
         found = self.call("staff", ListDocuments(case_id=case_id)).items
         return self.read([each for each in found if each.letter == kind][-1])
@@ -202,7 +211,7 @@ class Town:
             model.answers[name] = model.write(name, "a")
             values[name] = str(model.answers[name])
         file = model.write("file name", "a")
-        file.entry = self._upload(f"{file}.pdf")
+        file.entry = self.upload(f"{file}.pdf")
         values |= {name: [file.entry] for name, value in values.items() if ".pdf" in str(value)}
         self.call("a", SaveForm(case_id=self.case_id, version=draft.version, values=values))
         self.number = self.call("a", SubmitCase(case_id=self.case_id)).number
@@ -212,11 +221,25 @@ class Town:
         for text in model.answers.values():
             text.entry = self.entries()[0].document_id
 
-    def _upload(self, filename):
-        pdf = pdf_tall_report(1)
-        start = StartUpload(case_id=self.case_id, filename=filename, size=len(pdf), kind="ANNET")
+    def submit(self, code, **answers):
+        """Submit another complete case as the first firm, and return it."""
+        draft = self.call("a", CreateCase(type=code))
+        values = COMPLETE[code] | answers
+        file = self.upload("vedlegg.pdf", case_id=draft.case_id)
+        values |= {name: [file] for name, value in values.items() if re.search(FILE, str(value))}
+        self.call("a", SaveForm(case_id=draft.case_id, version=draft.version, values=values))
+        case = self.call("a", SubmitCase(case_id=draft.case_id))
+        self.settle()
+        return case
+
+    def upload(self, filename, kind="ANNET", case_id=None, content=None):
+        pdf = content or pdf_tall_report(1)
+        start = StartUpload(
+            case_id=case_id or self.case_id, filename=filename, size=len(pdf), kind=kind
+        )
         upload_id = self.call("a", start).upload_id
         objects().put(part_key(upload_id, 1), [pdf], len(pdf))
         document_id = self.call("a", CompleteUpload(upload_id=upload_id)).document_id
-        self.portal.work(inspect_next_file)
+        if content is None:
+            self.portal.work(inspect_next_file)
         return document_id

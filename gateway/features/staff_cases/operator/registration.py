@@ -161,7 +161,5 @@ async def _correctable(caller: Caller, case: CaseView) -> list[FieldView]:
     if not case.applicant.is_person:
         raise PageNotFound
     case_type = await type_of(caller, case)
-    if case.repair:
-        return subject_of(case_type) if case.status == "in_progress" else []
     is_undecided = any(action.name == "cancel_registration" for action in case.actions)
     return [*subject_of(case_type), *questions_of(case_type)] if is_undecided else []

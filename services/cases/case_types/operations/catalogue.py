@@ -34,7 +34,9 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
     chosen, there = utility_rules.get(session, utility), identity.list_professions(session, utility)
     types = [
         case_type
-        for case_type in case_types.list_newest(session, utility, work.now)
+        for case_type in case_types.list_newest(
+            session, utility, work.now, ex_officio=request.ex_officio
+        )
         if case_type.definition.code not in chosen.not_offered
         and not (there and {*there}.isdisjoint(case_type.definition.professions))
     ]
@@ -82,7 +84,7 @@ def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
     handling_time = fee = None
     if request.version is None:
         utility_rules.ensure_offered(session, utility, request.code)
-        case_type = case_types.get_newest(session, utility, request.code, work.now)
+        case_type = case_types.get_to_apply_for(session, utility, request.code, work.now)
         handling_time = published_times.by_type(session, utility).get(request.code)
         fee = charges.prices_at(session, utility, work.now).get(case_item(request.code))
     else:

@@ -21,6 +21,8 @@ class ListCaseTypes(Query[Catalogue]):
 
     utility: str
     q: Annotated[str, Field(max_length=100), OneLine] = ""
+    ex_officio: bool = False
+    """Whether to add the types of case that only the utility starts."""
 
 
 class FindOldForm(Query[OldForm]):

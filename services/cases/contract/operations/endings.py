@@ -29,6 +29,8 @@ class CloseCase(Judgement, ConfirmsObjections):
     """Confirms closing despite shut-off water, a pending order, a failed open-trench inspection,
     unfinished work or an unanswered question.
     """
+    accepts: bool = True
+    """Whether closing accepts a notice that no work follows. False for one sent by mistake."""
 
 
 class AcceptNotice(Judgement, ConfirmsObjections):

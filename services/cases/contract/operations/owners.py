@@ -16,7 +16,8 @@ from services.chassis.norway import Mobile
 class SendOwnerLink(Command[CaseView]):
     """Send the owner a link by SMS or, without a mobile number, by e-mail.
 
-    Another recipient ends the earlier links. A firm can send only until the owner has answered.
+    Another recipient ends the earlier links, and a firm cannot replace one who has answered.
+    Without a recipient, the link goes to the present one.
     """
 
     access = firm(*FIRM_WRITERS, scope="cases:write") | staff("caseworker", "approver")
@@ -27,7 +28,10 @@ class SendOwnerLink(Command[CaseView]):
 
 
 class SendOwnerSignature(Command[CaseView]):
-    """Submit an uploaded file with the owner's signature, in place of a confirmation by link."""
+    """Submit the owner's signature, in place of a confirmation by link.
+
+    The file must be a new upload of the kind `FULLMAKT`. It counts once it has passed inspection.
+    """
 
     access = firm(*FIRM_WRITERS, scope="cases:write")
 

@@ -11,7 +11,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import StaffChannel
 from services.cases.contract.types.moves import StaffMove
 from services.cases.contract.types.objections import ObjectionIds
-from services.cases.contract.types.owners import RepairKind
+from services.cases.contract.types.owners import AppealBody, RepairKind
 from services.cases.contract.types.registration import UnlinkedAppeals
 from services.chassis.messages import Command, Edit, Email, Lines, OneLine, Query, staff
 from services.chassis.norway import Day, Mobile, Property, postal
@@ -107,4 +107,6 @@ class IssueRepairOrder(Command[CaseView]):
     repair_by: Day
     sure: bool = False
     """Needed while the owner may still comment."""
+    appeal_body: AppealBody | None = None
+    """Depends on the legal basis. The default is that of the case type."""
     confirmed_objections: ObjectionIds = []

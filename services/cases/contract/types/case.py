@@ -24,6 +24,7 @@ from services.cases.contract.types.enums import (
     IntakeChannel,
     OrderKind,
     Outcome,
+    Stage,
     Status,
     Texts,
     WaitingOn,
@@ -34,7 +35,7 @@ from services.cases.contract.types.forms import AnswerWarning
 from services.cases.contract.types.objections import Objection, ObjectionKind
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
-from services.cases.contract.types.owners import OwnerView, RepairOrder
+from services.cases.contract.types.owners import OwnerAction, OwnerView, RepairNotice, RepairOrder
 from services.cases.contract.types.parties import (
     ApplicantView,
     CaseLink,
@@ -100,6 +101,7 @@ class CaseRow(Message):
     """Whether a question from the firm awaits an answer."""
     noted: bool = False
     """Whether the status `approved` means that a notice was accepted, without a decision."""
+    stage: Stage | None = None
     unread: int = 0
     """Number of case messages that the caller has not read."""
     news: bool = False
@@ -234,7 +236,11 @@ class CaseView(CaseRow):
     """Whether the utility started the case itself, as it does a repair order."""
     owner: OwnerView | None = None
     """None if the case does not involve the owner."""
+    owner_actions: list[OwnerAction] = []
+    """What the caller may now send to or for the owner."""
     repair: RepairOrder | None = None
+    repair_notice: RepairNotice | None = None
+    """Set if the case reports work after a repair order."""
     deemed_grant: DeemedGrant | None = None
     """Visible to staff only."""
     charged_ore: int = 0

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from services.cases.contract.types.enums import Outcome, Texts
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import Message
@@ -13,7 +15,7 @@ from services.chassis.messages import Message
 class DecisionView(Message):
     """A proposed or final decision on a case."""
 
-    outcome: Outcome | Literal["statement"]
+    outcome: Outcome | Literal["statement", "order"]
     conditions: list[str] = []
     """Conditions that the firm must document before the case can end."""
     undocumented: list[str] = []
@@ -29,6 +31,8 @@ class DecisionView(Message):
     """Name of the absent approver, if a substitute made the decision."""
     decided_at: datetime | None = None
     appeal_until: datetime | None = None
+    appeal_body: Texts | None = Field(default=None, exclude_if=lambda body: body is None)
+    """Set if the approver chose it. Otherwise the case type names it."""
     corrected_by: PersonRef | None = None
     """The person who last corrected a clerical error in the decision."""
     corrected_at: datetime | None = None

@@ -145,10 +145,22 @@ ChangeKind = Literal[
 VersionState = Literal["current", "scheduled", "earlier"]
 """States of a published case type version; new cases use the `current` version."""
 
-FirmTask = Literal["question", "deficiency", "correction", "documentation", "work"]
+FirmTask = Literal[
+    "question",
+    "deficiency",
+    "correction",
+    "documentation",
+    "work",
+    "owner_waiting",
+    "owner_objected",
+]
 """What a firm must do on a case: answer the utility's question, answer a deficiency letter, correct
-returned documentation or a failed inspection, deliver the documentation of completed work, or
-document approved work and report it as completed.
+returned documentation or a failed inspection, deliver the documentation of completed work,
+document approved work and report it as completed; or get the owner's confirmation, or settle the
+owner's objection.
 """
+RepairStage = Literal["advance_notice", "ordered", "overdue", "appealed", "fulfilled", "revoked"]
+Stage = Literal[RepairStage, "not_accepted"]
+"""A finer name for a status: a repair order's stage, or a notice that was closed unaccepted."""
 StaffChannel = Literal["paper", "email", "in_person"]
 IntakeChannel = Literal["one_page", StaffChannel]

@@ -27,6 +27,7 @@ WarningCode = Literal[
     "off_property",
     "meter_unknown",
     "reading_too_low",
+    "order_number_unknown",
 ]
 """`meter_fitted` and `meter_removed`: an earlier case reported the meter as fitted, or as removed.
 

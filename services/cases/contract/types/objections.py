@@ -18,6 +18,8 @@ ObjectionKind = Literal[
     "survey_pending",
     "owner_waiting",
     "owner_objected",
+    "order_unknown",
+    "order_guessed",
 ]
 """Every answered opinion counts, because the portal cannot tell a yes from a no."""
 
@@ -27,13 +29,13 @@ ObjectionIds = Annotated[
 
 
 class Objection(Message):
-    """An opinion, an unread message, a doubtful survey, or an owner who has not confirmed."""
+    """An opinion, an unread message, a doubtful survey, the owner's answer, or a doubtful order."""
 
     objection_id: str
     """The kind and the id of its source, joined by a colon. It changes with the content."""
     kind: ObjectionKind
     by: str = ""
-    """The unit or the message's author."""
+    """The unit, the message's author, or the number of the repair order."""
     at: datetime | None = None
     text: str = ""
     """The question, answer or message. For a survey, the reasons given for its differences."""

@@ -7,7 +7,14 @@ from typing import Literal
 
 from pydantic import Field
 
-from services.cases.contract.types.enums import ItemStatus, OrderKind, OrderStatus, Status, Texts
+from services.cases.contract.types.enums import (
+    ItemStatus,
+    OrderKind,
+    OrderStatus,
+    Stage,
+    Status,
+    Texts,
+)
 from services.cases.contract.types.map import LineString, Polygon
 from services.cases.contract.types.parties import (
     ApplicantView,
@@ -40,6 +47,7 @@ class PropertyCase(Message):
     status: Status
     noted: bool
     """Whether the status `approved` means that a notice was accepted, without a decision."""
+    stage: Stage | None = None
     firm: FirmRef
     applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     created_at: datetime

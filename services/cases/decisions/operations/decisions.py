@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Any
 
 from services.cases.case import letter_summary
 from services.cases.case.locked import LockedCase
@@ -31,7 +31,6 @@ from services.cases.contract.operations.decisions import (
 )
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.decisions import DecisionView, ProposalView, ReturnedView
-from services.cases.contract.types.enums import Outcome
 from services.cases.contract.types.parties import PersonRef
 from services.cases.decisions.rules import ensure_conditions_fit, ensure_legal_basis
 from services.cases.domain.deadlines import appeal_until, lapses_at
@@ -189,9 +188,7 @@ def _lapses_at(case: LockedCase) -> datetime | None:
     return lapses_at(since, case.type.definition.lapse_years)
 
 
-def _legal_basis(
-    case: LockedCase, outcome: Outcome | Literal["statement"], given: str | None
-) -> str:
+def _legal_basis(case: LockedCase, outcome: str, given: str | None) -> str:
     """Return the given legal basis; a refusal that omits it gets the case type's default.
 
     Raises InvalidRequest for a refusal with an empty basis.

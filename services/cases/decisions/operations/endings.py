@@ -25,6 +25,7 @@ from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW
+from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.domain.transitions.ending import ANSWERED
 from services.cases.domain.water import Water
@@ -53,6 +54,9 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
     if case.row.status == "received":
         take_if_unassigned(case)
+    is_unanswered = case.row.lifecycle == "notice" and case.row.status in BEING_HANDLED
+    if is_unanswered and (case.work_terms or not request.accepts):
+        case.row.stage = "not_accepted"
     case.apply("close", facts={"reason": request.reason})
     case.row.interim_due_at = None
     case.emit(

@@ -7,9 +7,8 @@ from typing import Literal
 
 from services.cases.contract.types.enums import Status
 
-TypeLifecycle = Literal["decision", "notice", "statement", "appeal"]
+LifecycleName = Literal["decision", "notice", "statement", "appeal", "repair"]
 """Names by which a case type selects its lifecycle."""
-LifecycleName = Literal[TypeLifecycle, "repair"]
 EX_OFFICIO: frozenset[LifecycleName] = frozenset({"repair"})
 """The lifecycles of cases that the utility starts itself, without an application."""
 By = Literal["firm", "staff", "system"]

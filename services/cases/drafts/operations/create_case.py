@@ -80,7 +80,7 @@ def get_prefilled_answers(request: GetPrefilledAnswers, work: Work) -> Prefilled
 
 def _type_to_begin(work: Work, code: str) -> CaseType:
     utility_rules.ensure_offered(work.session, work.actor.utility, code)
-    case_type = case_types.get_newest(work.session, work.actor.utility, code, work.now)
+    case_type = case_types.get_to_apply_for(work.session, work.actor.utility, code, work.now)
     _ensure_may_begin(work, case_type)
     return case_type
 

@@ -61,6 +61,7 @@ from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
 from services.cases.orders.turn_ons import TurnOn
 from services.cases.store import order_rules, orders
+from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -189,6 +190,7 @@ def list_orders(request: ListOrders, work: Work) -> Orders:
 def get_order(request: GetOrder, work: Work) -> OrderView:
     """Return an order. Raises OrderNotFound."""
     row = orders.get(work, request.order_id)
+    record_case_read(work, row.case_id)
     view = VisibleOrder(work, row, order_rules.get(work.session, row.utility)).view()
     prices = charges.prices_for(
         work.session, work.session.get_one(Case, row.case_id), row.created_at

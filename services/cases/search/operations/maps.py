@@ -33,7 +33,7 @@ def get_case_map(request: GetCaseMap, work: Work) -> CaseMap:
 
     A firm that the case was transferred from sees only the properties. Raises CaseNotFound.
     """
-    row = cases.find(work, request.case_id)
+    row = cases.read(work, request.case_id)
     if row is None:
         left = previous_firms.get(work, request.case_id).view()
         return CaseMap(features=list(_properties(left, left.properties)))

@@ -29,7 +29,10 @@ def get_queue_options(_request: GetQueueOptions, work: Work) -> QueueOptions:
     The types include those that are no longer offered, because their cases remain.
     """
     session, utility = work.session, work.actor.utility
-    types = [each.definition for each in case_types.list_newest(session, utility, work.now)]
+    types = [
+        each.definition
+        for each in case_types.list_newest(session, utility, work.now, ex_officio=True)
+    ]
     return QueueOptions(
         columns=queue_options.get_columns(work),
         views=[saved.view() for saved in saved_views.list_own(work)],

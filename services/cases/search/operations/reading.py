@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase, case_row
 from services.cases.contract.operations.reading import (
@@ -16,37 +14,28 @@ from services.cases.contract.types.case import CasePage, CaseView, MatchedAnswer
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import shown_to, withheld_from
 from services.cases.fees import charges
+from services.cases.model import Case
 from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
 from services.cases.store import case_types, cases, documents, previous_firms, search
-from services.chassis.db import audit
 from services.chassis.db.work import Work, autocommit
 
-REOPENED_AFTER = timedelta(hours=1)
-"""A user's reads of a case within this time are one entry in the audit log."""
 
-
+@autocommit
 def get_case(request: GetCase, work: Work) -> CaseView:
     """Return a case with its available actions, or its snapshot to a firm it was transferred from.
 
     Raises CaseNotFound, also if the actor may not see the case.
     """
-    view, chain = _view(work, request.case_id), f"case:{request.case_id}"
-    since = work.now - REOPENED_AFTER
-    if view.status != "draft" and not audit.has_entry(
-        work.session, chain, "case_opened", work.actor, since
-    ):
-        work.record("case_opened", chain=chain, facts={})
-    return view
+    return _view(work, request.case_id, cases.read(work, request.case_id))
 
 
 @autocommit
 def get_case_for_stream(request: GetCaseForStream, work: Work) -> CaseView:
-    return _view(work, request.case_id)
+    return _view(work, request.case_id, cases.find(work, request.case_id))
 
 
-def _view(work: Work, case_id: str) -> CaseView:
-    row = cases.find(work, case_id)
+def _view(work: Work, case_id: str, row: Case | None) -> CaseView:
     if row is None:
         previous = previous_firms.get(work, case_id)
         return shown_to(work.actor, previous.withheld, previous.view())

@@ -45,7 +45,9 @@ def register_case(request: RegisterCase, work: Work) -> CaseView:
     if not today - MAX_AGE <= request.received_on <= today:
         raise InvalidRequest(errors=[FieldError(field="received_on", code="received_on_range")])
     person = request.name, request.postal_address
-    case_type = case_types.get_newest(work.session, work.actor.utility, request.type, work.now)
+    case_type = case_types.get_to_apply_for(
+        work.session, work.actor.utility, request.type, work.now
+    )
     case = LockedDraft.begin_for_person(work, case_type, *person, request.values)
     row = case.row
     row.status, row.channel = "submitted", request.channel
@@ -93,7 +95,8 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     rows = _changes(case, person, form, [name for name in changed if name not in renamed])
     if not rows:
         raise InvalidRequest(errors=[FieldError(field="name", code="nothing_corrected")])
-    if row.status not in BEING_HANDLED and (fixed := [x for x in changed if x not in renamed]):
+    is_in_letter = row.is_ex_officio or row.status not in BEING_HANDLED
+    if is_in_letter and (fixed := [x for x in changed if x not in renamed]):
         raise InvalidForm(errors=[FieldError(field=x, code="answer_decided") for x in fixed])
     if case.type.case_field in changed and case.find_followed_case():
         raise InvalidForm(errors=[FieldError(field=case.type.case_field, code="reference_fixed")])

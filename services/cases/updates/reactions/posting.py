@@ -47,8 +47,6 @@ def _count_appeal_period(case: LockedCase, event: LetterPosted) -> None:
     deadline = {"appeal_until": appeal_until(start_of_day(event.sent_on), weeks)}
     if row.decision:
         row.decision = row.decision.model_copy(update=deadline)
-    elif row.repair:
-        row.repair = row.repair.model_copy(update=deadline)
 
 
 def _count_reply_period(case: LockedCase, event: LetterPosted) -> None:

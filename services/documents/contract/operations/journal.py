@@ -10,7 +10,7 @@ from services.chassis.messages import PUBLIC, Command, Edit, Message, OneLine, Q
 from services.chassis.norway import Day
 from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
 from services.documents.contract.roles import SHIELDING_ROLES
-from services.documents.contract.types import DocumentView
+from services.documents.contract.types import DocumentView, OpenDocument
 
 _TypeCodes = Annotated[
     list[Annotated[str, Field(pattern=r"^[A-Z][A-Z0-9_-]{0,39}$")]], Field(max_length=500)
@@ -77,3 +77,15 @@ class GetShieldedParts(Query[ShieldedParts]):
     access = PUBLIC
 
     case_id: str
+
+
+class OpenLetterForOwner(Query[OpenDocument]):
+    """Open a letter that an owner's link lists (public). The caller must have checked the link.
+
+    Raises DocumentNotFound for any other document, and for a case with any shielded entry.
+    """
+
+    access = PUBLIC
+
+    case_id: str
+    document_id: str

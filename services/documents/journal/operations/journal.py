@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from services.cases.contract.types.owners import OWNER_LETTERS
 from services.chassis.db.work import Work, autocommit
+from services.chassis.messages import Actor
 from services.chassis.objects import content_key
 from services.documents.catalogue import kinds
 from services.documents.contract.errors import DocumentNotFound, NotAccepted
@@ -17,6 +19,7 @@ from services.documents.contract.operations import (
     OpenContent,
     SettleFollowUp,
 )
+from services.documents.contract.operations.journal import OpenLetterForOwner
 from services.documents.contract.roles import SHIELDING_ROLES
 from services.documents.contract.types import (
     CaseFile,
@@ -42,7 +45,7 @@ def list_documents(request: ListDocuments, work: Work) -> DocumentList:
     Staff see every entry. Firms do not see internal or shielded entries, and a firm that was
     replaced on the case sees only its own submissions.
     """
-    cases.find(work.session, work.actor, request.case_id, or_previous=True)
+    cases.read(work, request.case_id, or_previous=True)
     rows = documents.list_for_case(work.session, work.actor, request.case_id)
     ids = [row.id for row in rows]
     shieldings = documents.find_visible_shieldings(work.session, work.actor, ids)
@@ -102,6 +105,21 @@ def open_content(request: OpenContent, work: Work) -> OpenDocument:
     if row.state != "accepted":
         raise NotAccepted(state=row.state)
     _open(work, row)
+    return _opened(row)
+
+
+def open_letter_for_owner(request: OpenLetterForOwner, work: Work) -> OpenDocument:
+    row = work.session.get(Document, request.document_id)
+    if row is None or row.case_id != request.case_id or row.letter not in OWNER_LETTERS:
+        raise DocumentNotFound
+    if row.state != "accepted" or repetitions.has_shielding(work.session, row.case_id):
+        raise DocumentNotFound
+    work.actor = Actor(utility=row.utility)  # the link grants the read, not a session on the device
+    record_read(work, row)
+    return _opened(row)
+
+
+def _opened(row: Document) -> OpenDocument:
     return OpenDocument(
         key=content_key(row.sha256 or ""),
         filename=row.filename,
@@ -112,7 +130,7 @@ def open_content(request: OpenContent, work: Work) -> OpenDocument:
 
 
 def open_case_files(request: OpenCaseFiles, work: Work) -> CaseFiles:
-    cases.find(work.session, work.actor, request.case_id, or_previous=True)
+    cases.read(work, request.case_id, or_previous=True)
     bundle = select_bundle(work, request)
     files = []
     for row in bundle.documents:

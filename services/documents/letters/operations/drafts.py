@@ -44,7 +44,7 @@ def preview_firm_letter(request: PreviewFirmLetter, work: Work) -> LetterPreview
 
 
 def _case_letter(request: PreviewLetter | PreviewLetterText, work: Work) -> Letter:
-    case = cases.find(work.session, work.actor, request.case_id)
+    case = cases.read(work, request.case_id)
     if request.event not in EVENTS:
         raise InvalidRequest(errors=[FieldError(field="event", code="no_letter")])
     event = EVENTS[request.event].model_validate(request.facts)

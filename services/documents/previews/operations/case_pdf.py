@@ -48,7 +48,7 @@ def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
 
     Raises CaseUnknown, Busy, TooMuchForOnePdf.
     """
-    case = cases.find(work.session, work.actor, request.case_id, or_previous=True)
+    case = cases.read(work, request.case_id, or_previous=True)
     bundle = select_bundle(work, request)
     try:
         with parsing_slot(), staging_file() as file:

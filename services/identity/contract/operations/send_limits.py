@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, ClassVar
 
 from pydantic import Field
 
@@ -17,6 +17,7 @@ class ClaimResidentMessage(Command[Nothing]):
     """
 
     access = PUBLIC
+    looked_up: ClassVar[frozenset[str]] = frozenset({"client_address"})
 
     mobile: Mobile | None = None
     email: Email | None = None

@@ -93,3 +93,5 @@ deadline: {nb: Svar senest 20. mars., nn: Svar seinast 20. mars., en: Reply by 2
 settled: {nb: er avslått, nn: er avslått, en: was refused}
 time_limit: {nb: svarfristen på mangelbrevet, nn: svarfristen på mangelbrevet, en: the reply deadline of the deficiency letter}
 section: "12-5"
+answer_by: {nb: 20. mars, nn: 20. mars, en: 20 March}
+next_step: {nb: Frist for utbedring er 20. mars., nn: Frist for utbetring er 20. mars., en: The repair is due on 20 March.}

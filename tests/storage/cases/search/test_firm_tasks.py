@@ -88,7 +88,9 @@ def test_every_count_equals_its_list(driver: Driver) -> None:
     counts = driver.request(GetOverview(), FIRM)
     assert counts.to_do == listed(driver, task=TASKS) == 3
     assert counts.tasks == {task: listed(driver, task=[task]) for task in TASKS}
-    assert counts.tasks == {**dict.fromkeys(TASKS, 1), "correction": 0}
+    assert counts.tasks == dict.fromkeys(TASKS, 0) | dict.fromkeys(
+        ("question", "deficiency", "documentation", "work"), 1
+    )
     assert counts.theirs == listed(driver, waiting_on="utility") == 1
     assert counts.unread == listed(driver, news=True) == 2
     assert counts.duties == len(driver.request(ListDuties(), FIRM).items) > 0

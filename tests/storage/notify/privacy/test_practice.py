@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
+from services.cases.contract.events.owners import OwnerLinkIssued
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
+from services.chassis.seal import seal
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.practice import PracticeErased
 from services.identity.contract.events.utilities import UtilityConfigured
@@ -18,6 +22,7 @@ from services.notify.contract.operations.practice import ListPracticeMessages
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.roster import SetRotation
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
+from tests.storage.notify.case_events import happened
 from tests.storage.notify.driver import CODE, SYSTEM, UTILITY, Driver, code_issued, staff
 
 PRACTICE = "ovingsvann-0123456789ab"
@@ -110,3 +115,13 @@ def stored(actor: Actor) -> str:
             for row in work.session.execute(text(f"SELECT {table}::text FROM {table}")).scalars()  # noqa: S608 - fixed table names
         ]
     return " ".join(rows)
+
+
+def test_an_owners_link_is_readable_in_practice(practising: Driver) -> None:
+    link = {"recipient": "eier@oving.example", "sealed": seal("abc123"), "asks": True}
+    issued = happened(OwnerLinkIssued, **link, expires_at=clock.now() + timedelta(days=60))
+    practising.consume(issued, utility=PRACTICE)
+    practising.deliver()
+
+    shown = practising.request(ListPracticeMessages(), PLAYER).items
+    assert any("/eier/abc123" in message.body for message in shown)

@@ -15,6 +15,7 @@ from services.cases.domain.diagram import document
 from services.cases.domain.guards import GUARDS
 from services.cases.domain.lifecycle import LIFECYCLES
 from services.cases.domain.transitions.base import LifecycleName
+from services.cases.domain.transitions.repairing import REPAIR
 from services.chassis.messages.contracts import declared_in
 from tests.unit.cases.guard_contexts import closed, open_context
 
@@ -33,9 +34,9 @@ def test_no_row_is_ambiguous_and_every_name_is_known(name: LifecycleName) -> Non
 
 
 def test_every_guard_is_used() -> None:
-    assert {guard for moves in LIFECYCLES.values() for m in moves for guard in m.guards} == set(
-        GUARDS
-    )
+    assert {
+        guard for moves in (*LIFECYCLES.values(), REPAIR) for m in moves for guard in m.guards
+    } == set(GUARDS)
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -38,6 +38,7 @@ catalogue:
     mains: Build pipes for the municipality to adopt
     running: Follow up an existing case
   sometimes: "(depends on the answers)"
+  if_demanded: (if relevant, or if the decision requires it)
   qualifications: Qualifications needed
   firm_proves: "The firm must have proof of:"
   or: or

@@ -38,6 +38,7 @@ catalogue:
     mains: Bygge ledninger kommunen overtar
     running: Følge opp en sak dere har
   sometimes: "(kommer an på svarene)"
+  if_demanded: (hvis det er aktuelt, eller vedtaket krever det)
   qualifications: Krav til kompetanse
   firm_proves: "Foretaket må ha dokumentert:"
   or: eller

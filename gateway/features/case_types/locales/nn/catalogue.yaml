@@ -38,6 +38,7 @@ catalogue:
     mains: Byggje leidningar kommunen overtek
     running: Følgje opp ei sak de har
   sometimes: "(kjem an på svara)"
+  if_demanded: (om det er aktuelt, eller vedtaket krev det)
   qualifications: Krav til kompetanse
   firm_proves: "Føretaket må ha dokumentert:"
   or: eller

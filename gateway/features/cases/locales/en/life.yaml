@@ -95,6 +95,10 @@ life:
   close_unanswered_words: The applicant gets a letter saying that the case was closed because it did not reply, and that a new application is needed.
   take_note: Accept notice
   take_note_words: The notice will be recorded, the case closed and the applicant notified.
+  by_mistake: The notice was sent by mistake. Close it without accepting it.
+  revoke: Revoke and close
+  revoke_words: The owner gets a letter saying that the notice or order no longer applies. If the work is done, accept a notice of it instead.
+  reopen_revoked_words: The case returns to the advance notice, and an approver must issue the order again.
   closed_unapproved: The case is closed, and the work has not been approved.
   noted: We have recorded the notice. The case is closed.
   reopen_words: The case will be processed again. The reasons appear in the history.

@@ -16,6 +16,8 @@ start:
     correction: Correct the faults
     documentation: Deliver documentation
     work: Document and report completion
+    owner_waiting: Get the owner's confirmation
+    owner_objected: Follow up the owner's objection
   count:
     question:
       one: question from us
@@ -32,6 +34,12 @@ start:
     work:
       one: to report as completed
       other: to report as completed
+    owner_waiting:
+      one: awaits the owner's confirmation
+      other: await the owner's confirmation
+    owner_objected:
+      one: has an objection from the owner
+      other: have an objection from the owner
   at_least: '{count}+'
   theirs: being processed by us
   drafts: in draft

@@ -95,6 +95,10 @@ life:
   close_unanswered_words: Søkeren får et brev om at saken er avsluttet uten svar, og at det trengs en ny søknad.
   take_note: Ta til etterretning
   take_note_words: Meldingen registreres, saken avsluttes og søkeren får beskjed.
+  by_mistake: Meldingen er sendt ved en feil. Avslutt den uten å godta den.
+  revoke: Opphev og avslutt
+  revoke_words: Eieren får brev om at varselet eller pålegget ikke gjelder lenger. Er arbeidet gjort, godtar du heller en melding om det.
+  reopen_revoked_words: Saken går tilbake til forhåndsvarsel, og en godkjenner må gi pålegget på nytt.
   closed_unapproved: Saken er avsluttet uten at arbeidet er godkjent.
   noted: Vi har registrert meldingen. Saken er avsluttet.
   reopen_words: Saken behandles på nytt. Begrunnelsen står i historikken.

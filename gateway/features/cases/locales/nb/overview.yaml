@@ -16,6 +16,8 @@ start:
     correction: Rett feil
     documentation: Lever dokumentasjon
     work: Dokumenter og meld ferdig
+    owner_waiting: Få eierens bekreftelse
+    owner_objected: Følg opp eierens innsigelse
   count:
     question:
       one: spørsmål fra oss
@@ -32,6 +34,12 @@ start:
     work:
       one: skal meldes ferdig
       other: skal meldes ferdig
+    owner_waiting:
+      one: mangler eierens bekreftelse
+      other: mangler eierens bekreftelse
+    owner_objected:
+      one: har innsigelse fra eieren
+      other: har innsigelse fra eieren
   at_least: '{count}+'
   theirs: til behandling hos oss
   drafts: utkast

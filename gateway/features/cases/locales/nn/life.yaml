@@ -95,6 +95,10 @@ life:
   close_unanswered_words: Søkjaren får eit brev om at saka er avslutta utan svar, og at det trengst ein ny søknad.
   take_note: Ta til etterretning
   take_note_words: Meldinga blir registrert, saka blir avslutta og søkjaren får beskjed.
+  by_mistake: Meldinga er send ved ein feil. Avslutt henne utan å godta henne.
+  revoke: Opphev og avslutt
+  revoke_words: Eigaren får brev om at varselet eller pålegget ikkje gjeld lenger. Er arbeidet gjort, godtek du heller ei melding om det.
+  reopen_revoked_words: Saka går tilbake til førehandsvarsel, og ein godkjennar må gi pålegget på nytt.
   closed_unapproved: Saka er avslutta utan at arbeidet er godkjent.
   noted: Vi har registrert meldinga. Saka er avslutta.
   reopen_words: Saka blir handsama på nytt. Grunngjevinga står i historikken.

@@ -16,6 +16,8 @@ start:
     correction: Rett feil
     documentation: Lever dokumentasjon
     work: Dokumenter og meld ferdig
+    owner_waiting: Få stadfesting frå eigaren
+    owner_objected: Følg opp motsegna frå eigaren
   count:
     question:
       one: spørsmål frå oss
@@ -32,6 +34,12 @@ start:
     work:
       one: skal meldast ferdig
       other: skal meldast ferdige
+    owner_waiting:
+      one: manglar stadfesting frå eigaren
+      other: manglar stadfesting frå eigaren
+    owner_objected:
+      one: har motsegn frå eigaren
+      other: har motsegn frå eigaren
   at_least: '{count}+'
   theirs: til behandling hos oss
   drafts: utkast

@@ -2,11 +2,11 @@ owner:
   types: Confirmation by the owner
   types_lead: The owner confirms the application by a link, and gets the decision.
   types_choose: Case types that the owner must confirm
-  applies: "{firm} has sent this case to {utility} on your behalf."
+  applies: The case is with {utility}. The responsible firm is {firm}.
   about: The case concerns
-  no_fee: The portal lists no price for the case.
+  no_fee: No fee for handling the case.
   other_costs: The firm's work and other municipal fees are not included.
-  authority: Confirm if you are the owner, and {firm} may apply for you.
+  authority: Confirm if you are the owner, and {firm} may submit this case for you.
   confirm: Yes, I confirm
   proves: The confirmation shows access to the phone or mailbox. It does not prove identity.
   thanks: Thank you, you have confirmed. You can follow the case here.
@@ -14,9 +14,7 @@ owner:
   reason: What do you disagree with?
   reason_help: Both we and the firm can read what you write.
   send_objection: Send the objection
-  objection_sent: We have received your objection.
-  advance: We are considering ordering a repair. You can comment until the deadline.
-  get_plumber: Give the case number to your plumber, who reports to us when the work is done.
+  objection_sent: We have your answer.
   shielded: The text is restricted and is not shown by link. Please contact us.
   conditions: Conditions
   appeal_by: You can appeal within {weeks} weeks of receiving the decision
@@ -28,8 +26,7 @@ owner:
     signed: The owner's signature is uploaded
     objected: The owner objects
     informed: Link to the owner
-  sent_to: Links go to {contact}.
-  ask: The case needs the owner's confirmation. No link has been sent yet.
+  sent_to: The latest link was sent on {day} to {contact}.
   by_link: By link
   new_link: New link
   mobile: The owner's mobile
@@ -39,12 +36,58 @@ owner:
   by_signature: By signature
   signature: Signed authority, as a photo or PDF
   send_signature: Send the authority
+  work: The work, as described
+  answer_by: Please answer by {day}.
+  signed_for_you: "{firm} has submitted an authority with your signature."
+  comment: I want to comment
+  comment_text: What should we know?
+  send_comment: Send the comment
+  next:
+    handling: We are handling the case. You will get another message when it is decided.
+    approved: The case is approved. The firm must follow the decision and any conditions.
+    accepted: We have accepted the notice. You need not reply.
+    refused: The case is not approved. Ask the firm what must change, or appeal the decision.
+    statement: We have given a statement. It is advice, not a permit.
+    completed: The work is reported as completed, and the case is closed. Keep the completion letter.
+    closed: The case is closed, and nothing is approved.
+    withdrawn: The case is withdrawn, and we will not handle it.
+    lapsed: The permit has lapsed because the work did not start in time. A new application is needed.
+    advance_notice: We are considering a repair order, and you can comment first. If you repair the fault now, give the case number to the plumber, who reports to us.
+    ordered: Have the fault repaired by the deadline. Give the case number to the plumber, who reports to us when the work is done.
+    overdue: The deadline has passed, and the order still applies. Have the fault repaired, and contact us.
+    fulfilled: The order is fulfilled. We have accepted the notice of the work, and you need do nothing more.
+    revoked: The notice or order no longer applies. You need do nothing.
+    repaired: We have accepted the notice that the fault is repaired, and will issue no order. You need do nothing more.
+  under_appeal: The decision is under appeal. It applies until the appeal is decided, unless we have said otherwise.
+  order_stands: The repair order {number} still applies, with the deadline {day}.
+  order_announced: The advance notice {number} still applies.
+  order_fulfilled: The repair order {number} is fulfilled.
+  contact: Questions or appeals
+  answers: The owner's answers
+  answered:
+    confirmed: Confirmed for {firm}
+    signed: Authority submitted by {firm}
+    objected: Objection
+  void:
+    changed: It does not count now, because the firm, owner, property or work has changed.
+    other_recipient: It does not count now, because the link goes to another recipient.
+    file_pending: It counts once the file has been inspected.
+    file_rejected: It does not count, because the file was rejected. Upload another.
+  task:
+    waiting: Ask the owner to answer the link, or upload a signed authority.
+    objected: Talk to the owner. If you agree, the owner can confirm with the link. If not, withdraw the case or write to us.
+  not_sent: The owner has no working link.
+  to_customer: Send to the customer
+  to_customer_help: The recipient gets a link to the decision and the letters, and another when the completion letter comes.
+  asked_again: The case has changed since you confirmed. Check the firm, the property and the work, and answer again.
+  letters_shielded: Part of the case is shielded, so the link has no letters. Contact us to get them.
 refusal:
   OwnerLinkInvalid: The link no longer works. Contact us for a new one.
 field:
-  owner_links_spent: You have sent five links. Upload a signature, or write to us.
+  owner_links_spent: You have sent five links in this case. Write to us if the owner needs another.
   owner_waiting: The owner has not confirmed. Wait, or confirm that you will proceed.
   owner_objected: The owner objects. Read the objection in the case, and confirm.
+  not_a_signature: Upload the authority as a new file of the kind FULLMAKT.
 objections:
   kind:
     owner_waiting: The owner has not confirmed

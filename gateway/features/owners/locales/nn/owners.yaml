@@ -2,11 +2,11 @@ owner:
   types: Stadfesting frå eigaren
   types_lead: Eigaren stadfestar søknaden med ei lenkje, og får vedtaket.
   types_choose: Sakstypar eigaren skal stadfeste
-  applies: "{firm} har sendt denne saka til {utility} på dine vegner."
+  applies: Saka er hos {utility}. Ansvarleg føretak er {firm}.
   about: Saka gjeld
-  no_fee: Portalen har ingen pris for saka.
+  no_fee: Ikkje gebyr for behandlinga av saka.
   other_costs: Arbeidet til føretaket og andre kommunale gebyr er ikkje med.
-  authority: Stadfest om du er eigar, og {firm} kan søkje for deg.
+  authority: Stadfest om du er eigar, og {firm} kan sende inn denne saka for deg.
   confirm: Ja, eg stadfestar
   proves: Stadfestinga viser tilgang til telefonen eller e-postkassa. Ho beviser ikkje identitet.
   thanks: Takk, du har stadfesta. Du kan følgje saka her.
@@ -14,9 +14,7 @@ owner:
   reason: Kva er du usamd i?
   reason_help: Både vi og føretaket kan lese det du skriv.
   send_objection: Send motsegna
-  objection_sent: Vi har fått motsegna di.
-  advance: Vi vurderer å gi pålegg om utbetring. Du kan uttale deg innan fristen.
-  get_plumber: Gi saksnummeret til røyrleggjaren, som melder frå til oss når arbeidet er gjort.
+  objection_sent: Vi har fått svaret ditt.
   shielded: Teksten er skjerma og blir ikkje vist med lenkje. Ta kontakt med oss.
   conditions: Vilkår
   appeal_by: Du kan klage innan {weeks} veker frå du fekk vedtaket
@@ -28,8 +26,7 @@ owner:
     signed: Underskrifta til eigaren er lasta opp
     objected: Eigaren har ei motsegn
     informed: Lenkje til eigaren
-  sent_to: Lenkjer går til {contact}.
-  ask: Saka treng stadfesting frå eigaren. Inga lenkje er send enno.
+  sent_to: Siste lenkje vart send {day} til {contact}.
   by_link: Med lenkje
   new_link: Ny lenkje
   mobile: Mobilen til eigaren
@@ -39,12 +36,58 @@ owner:
   by_signature: Med underskrift
   signature: Underskriven fullmakt, som bilete eller PDF
   send_signature: Send fullmakta
+  work: Arbeidet, slik det er skildra
+  answer_by: Svar helst innan {day}.
+  signed_for_you: "{firm} har levert ei fullmakt med underskrifta di."
+  comment: Eg vil uttale meg
+  comment_text: Kva vil du at vi skal vite?
+  send_comment: Send fråsegna
+  next:
+    handling: Vi behandlar saka. Du får ei ny melding når ho er avgjord.
+    approved: Saka er godkjend. Føretaket må følgje vedtaket og eventuelle vilkår.
+    accepted: Vi har godteke meldinga. Du treng ikkje svare oss.
+    refused: Saka er ikkje godkjend. Snakk med føretaket om kva som må endrast, eller klag på vedtaket.
+    statement: Vi har gitt ei fråsegn. Ho er eit råd, og ikkje eit løyve.
+    completed: Arbeidet er meldt ferdig, og saka er avslutta. Ta vare på ferdigbrevet.
+    closed: Saka er avslutta utan at noko er godkjent.
+    withdrawn: Saka er trekt, og vi behandlar henne ikkje.
+    lapsed: Løyvet har falle bort fordi arbeidet ikkje vart starta i tide. Det må søkjast på nytt.
+    advance_notice: Vi vurderer å gi pålegg om utbetring, og du kan uttale deg først. Rettar du feilen no, gir du saksnummeret til røyrleggjaren, som melder frå til oss.
+    ordered: Få feilen utbetra innan fristen. Gi saksnummeret til røyrleggjaren, som melder frå til oss når arbeidet er gjort.
+    overdue: Fristen er ute, og pålegget gjeld framleis. Få feilen utbetra, og ta kontakt med oss.
+    fulfilled: Pålegget er oppfylt. Vi har godteke meldinga om arbeidet, og du treng ikkje gjere meir.
+    revoked: Varselet eller pålegget gjeld ikkje lenger. Du treng ikkje gjere noko.
+    repaired: Vi har godteke meldinga om at feilen er utbetra, og gir ikkje pålegg. Du treng ikkje gjere meir.
+  under_appeal: Vedtaket er påklaga. Det gjeld til klaga er avgjord, om vi ikkje har gitt melding om noko anna.
+  order_stands: Pålegget {number} gjeld framleis, med frist {day}.
+  order_announced: Varselet om pålegg, {number}, gjeld framleis.
+  order_fulfilled: Pålegget {number} er oppfylt.
+  contact: Spørsmål eller klage
+  answers: Svara frå eigaren
+  answered:
+    confirmed: Stadfesta for {firm}
+    signed: Fullmakt levert av {firm}
+    objected: Motsegn
+  void:
+    changed: Tel ikkje no, fordi føretaket, eigaren, eigedomen eller arbeidet er endra.
+    other_recipient: Tel ikkje no, fordi lenkja går til ein annan mottakar.
+    file_pending: Tel når fila er kontrollert.
+    file_rejected: Tel ikkje, fordi fila vart avvist. Last opp ei ny.
+  task:
+    waiting: Be eigaren svare på lenkja, eller last opp ei underskriven fullmakt.
+    objected: Snakk med eigaren. Blir de samde, kan eigaren stadfeste med lenkja. Om ikkje, kan de trekkje saka eller skrive til oss.
+  not_sent: Eigaren har inga lenkje som verkar.
+  to_customer: Send til kunden
+  to_customer_help: Mottakaren får ei lenkje til vedtaket og breva, og ei ny når ferdigbrevet kjem.
+  asked_again: Saka er endra etter at du stadfesta. Sjekk føretaket, eigedomen og arbeidet, og svar på nytt.
+  letters_shielded: Noko i saka er skjerma, så breva blir ikkje viste med lenkje. Ta kontakt med oss for å få dei.
 refusal:
   OwnerLinkInvalid: Lenkja verkar ikkje lenger. Ta kontakt med oss for å få ei ny.
 field:
-  owner_links_spent: De har sendt fem lenkjer. Last opp ei underskrift, eller skriv til oss.
+  owner_links_spent: De har sendt fem lenkjer i saka. Skriv til oss om eigaren treng ei til.
   owner_waiting: Eigaren har ikkje stadfesta. Vent, eller stadfest at du går vidare.
   owner_objected: Eigaren har ei motsegn. Les ho i saka, og stadfest.
+  not_a_signature: Last opp fullmakta som ei ny fil av typen FULLMAKT.
 objections:
   kind:
     owner_waiting: Eigaren har ikkje stadfesta

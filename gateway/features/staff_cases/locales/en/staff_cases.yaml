@@ -41,7 +41,7 @@ field:
   decided_after_appeal: The decision in that case is newer than the appeal. Check the case number and the day of receipt.
   already_appealed: The decision is already under appeal. Add this appeal to that case as a document, and handle them together.
   reference_fixed: The case already refers to another case. If that is the wrong one, cancel the registration and register it again.
-  answer_decided: The case is decided, so only the name and the postal address can be corrected.
+  answer_decided: A letter from us rests on this answer, so only the name and postal address can be corrected.
   postcode_missing: Put the postcode and town on a line of their own.
   postal_lines: Write the address on at most four lines.
   case_without_firm: The case has no firm that could hand it over. Contact us, and we can attach you to it.

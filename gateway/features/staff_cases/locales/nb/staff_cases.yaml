@@ -41,7 +41,7 @@ field:
   decided_after_appeal: Vedtaket i den saken er nyere enn klagen. Sjekk saksnummeret og mottaksdagen.
   already_appealed: Vedtaket er allerede påklaget. Legg denne klagen til som dokument i den saken, og behandle dem sammen.
   reference_fixed: Saken er alt knyttet til en annen sak. Er det feil sak, annullerer du registreringen og registrerer på nytt.
-  answer_decided: Saken er avgjort, så bare navn og postadresse kan rettes.
+  answer_decided: Svaret står i et brev fra oss, så bare navn og postadresse kan rettes.
   postcode_missing: Skriv postnummer og poststed på en egen linje.
   postal_lines: Skriv adressen på høyst fire linjer.
   case_without_firm: Saken har ikke noe foretak som kan gi den fra seg. Ta kontakt med oss, så kan vi knytte dere til den.

@@ -41,7 +41,7 @@ field:
   decided_after_appeal: Vedtaket i den saka er nyare enn klaga. Sjekk saksnummeret og mottaksdagen.
   already_appealed: Vedtaket er alt påklaga. Legg denne klaga til som dokument i den saka, og behandle dei saman.
   reference_fixed: Saka er alt knytt til ei anna sak. Er det feil sak, annullerer du registreringa og registrerer på nytt.
-  answer_decided: Saka er avgjord, så berre namn og postadresse kan rettast.
+  answer_decided: Svaret står i eit brev frå oss, så berre namn og postadresse kan rettast.
   postcode_missing: Skriv postnummer og poststad på ei eiga linje.
   postal_lines: Skriv adressa på høgst fire linjer.
   case_without_firm: Saka har ikkje noko føretak som kan gi henne frå seg. Ta kontakt med oss, så kan vi knyte dykk til henne.

@@ -1,8 +1,8 @@
-sms: "{utility}: A firm applies on your behalf. Please answer: {link}"
+sms: "{utility}: {firm} has reported work on your property. Confirm or object by {answer_by}: {link}"
 email:
-  subject: "Confirm application {number}"
+  subject: "Confirm work on your property, case {number}"
   body: |
     Hello,
 
-    A firm has applied to {utility} for work on a property, and named you as the owner. Read the application, and confirm or object. The link works until {day}. Do not forward it.
-  action: See the application
+    {firm} has sent {utility} a case about work on a property, and named you as the owner. Read it, and confirm or object by {answer_by}. The link works until {day}. Do not forward it.
+  action: See the case

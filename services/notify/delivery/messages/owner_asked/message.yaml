@@ -2,4 +2,4 @@ audience: person
 urgency: ordinary
 channels: [sms, email]
 secret: token
-values: [number, day, link]
+values: [number, firm, answer_by, day, link]

@@ -1,8 +1,8 @@
-sms: "{utility}: Et foretak søker på dine vegne. Se og svar: {link}"
+sms: "{utility}: {firm} har meldt arbeid på eiendommen din. Bekreft eller si nei innen {answer_by}: {link}"
 email:
-  subject: "Bekreft søknad {number}"
+  subject: "Bekreft arbeid på eiendommen din, sak {number}"
   body: |
     Hei!
 
-    Et foretak har søkt {utility} om arbeid på en eiendom, og oppgitt deg som eier. Se søknaden, og bekreft eller si nei. Lenken virker til {day}. Ikke send den videre.
-  action: Se søknaden
+    {firm} har sendt {utility} en sak om arbeid på en eiendom, og oppgitt deg som eier. Se hva den gjelder, og bekreft eller si nei innen {answer_by}. Lenken virker til {day}. Ikke send den videre.
+  action: Se saken

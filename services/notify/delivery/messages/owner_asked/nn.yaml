@@ -1,8 +1,8 @@
-sms: "{utility}: Eit føretak søkjer på dine vegner. Sjå og svar: {link}"
+sms: "{utility}: {firm} har meldt arbeid på eigedomen din. Stadfest eller sei nei innan {answer_by}: {link}"
 email:
-  subject: "Stadfest søknad {number}"
+  subject: "Stadfest arbeid på eigedomen din, sak {number}"
   body: |
     Hei!
 
-    Eit føretak har søkt {utility} om arbeid på ein eigedom, og ført deg opp som eigar. Sjå søknaden, og stadfest eller sei nei. Lenkja verkar til {day}. Ikkje send ho vidare.
-  action: Sjå søknaden
+    {firm} har sendt {utility} ei sak om arbeid på ein eigedom, og ført deg opp som eigar. Sjå kva ho gjeld, og stadfest eller sei nei innan {answer_by}. Lenkja verkar til {day}. Ikkje send ho vidare.
+  action: Sjå saka

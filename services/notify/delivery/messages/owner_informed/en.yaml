@@ -1,8 +1,10 @@
-sms: "{utility}: Important message about your property: {link}"
+sms: "{utility}, {number}: {outcome}. {next_step} {link}"
 email:
-  subject: "Important message in case {number}"
+  subject: "{outcome} (case {number})"
   body: |
     Hello,
 
-    {utility} has a message for you as the owner. It may have a deadline, such as for an appeal. The link works until {day}. Do not forward it.
-  action: Read the message
+    {outcome}. {next_step}
+
+    {utility} sends you this message because you are named as the owner in case {number}. The link works until {day}. Do not forward it.
+  action: Read more

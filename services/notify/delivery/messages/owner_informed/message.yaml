@@ -2,4 +2,4 @@ audience: person
 urgency: ordinary
 channels: [sms, email]
 secret: token
-values: [number, day, link]
+values: [number, outcome, next_step, day, link]

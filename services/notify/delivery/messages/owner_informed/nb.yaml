@@ -1,8 +1,10 @@
-sms: "{utility}: Viktig melding om eiendommen din. Les den: {link}"
+sms: "{utility}, {number}: {outcome}. {next_step} {link}"
 email:
-  subject: "Viktig melding i sak {number}"
+  subject: "{outcome} (sak {number})"
   body: |
     Hei!
 
-    {utility} har en melding til deg som eier. Den kan ha en frist, for eksempel for å klage. Lenken virker til {day}. Ikke send den videre.
-  action: Les meldingen
+    {outcome}. {next_step}
+
+    Du får denne meldingen fra {utility} fordi du er oppgitt som eier i sak {number}. Lenken virker til {day}. Ikke send den videre.
+  action: Les mer

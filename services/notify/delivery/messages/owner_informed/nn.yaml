@@ -1,8 +1,10 @@
-sms: "{utility}: Viktig melding om eigedomen din. Les ho: {link}"
+sms: "{utility}, {number}: {outcome}. {next_step} {link}"
 email:
-  subject: "Viktig melding i sak {number}"
+  subject: "{outcome} (sak {number})"
   body: |
     Hei!
 
-    {utility} har ei melding til deg som eigar. Ho kan ha ein frist, til dømes for å klage. Lenkja verkar til {day}. Ikkje send ho vidare.
-  action: Les meldinga
+    {outcome}. {next_step}
+
+    Du får denne meldinga frå {utility} fordi du er ført opp som eigar i sak {number}. Lenkja verkar til {day}. Ikkje send ho vidare.
+  action: Les meir

@@ -34,6 +34,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         "question": False,
         "noted": False,
         "completed": False,
+        "repair_notice": None,
     }
     return TURN.render(
         language=language,

@@ -1,0 +1,70 @@
+"""Where a case stands for its owner, and which steps the owner is notified of."""
+
+from __future__ import annotations
+
+from services.cases.contract.events.appeals import AppealHandled
+from services.cases.contract.events.endings import CaseClosed, CaseClosedUnanswered, CaseReopened
+from services.cases.contract.events.life import CaseWithdrawn
+from services.cases.contract.events.waiting import CaseLapsed
+from services.cases.contract.types.owners import OWNER_LETTERS, OwnerNews, OwnerOutcome
+from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.domain.transitions.base import APPROVED, BUILDING
+from services.cases.model import Case
+from services.cases.repair_orders.order import terms_of
+from services.chassis.messages import Event
+from services.documents.contract.events import LetterIssued
+
+WITH_LETTER = ("approved", "accepted", "refused", "statement", "completed")
+
+
+_DECIDED: dict[str, OwnerOutcome] = {
+    "refused": "refused",
+    "dismissed": "refused",
+    "statement": "statement",
+}
+_AFTER_APPEAL: dict[str, OwnerNews] = {
+    "upheld": "upheld",
+    "rejected": "upheld",
+    "overturned": "set_aside",
+}
+
+
+def outcome_of(row: Case) -> OwnerOutcome:
+    status = row.work_status
+    if row.is_ex_officio:
+        return _of_order(row)
+    if status in ("withdrawn", "lapsed"):
+        return "withdrawn" if status == "withdrawn" else "lapsed"
+    if status == "closed" and row.completed_on:
+        return "completed"
+    if row.decision:
+        return _DECIDED.get(row.decision.outcome, "approved")
+    if status in ("draft", *BEING_HANDLED):
+        return "handling"
+    is_noted = status == "closed" and row.lifecycle == "notice" and row.stage != "not_accepted"
+    return "accepted" if is_noted or status in (*APPROVED, *BUILDING) else "closed"
+
+
+def _of_order(row: Case) -> OwnerOutcome:
+    if row.work_status == "closed":
+        done: OwnerOutcome = "fulfilled" if row.decision else "repaired"
+        return done if terms_of(row).notices else "revoked"
+    return "overdue" if row.stage == "overdue" else "ordered" if row.decision else "advance_notice"
+
+
+def news_in(event: Event, row: Case) -> OwnerNews | None:
+    """Return what the owner must learn after an event. An outcome with a letter waits for it."""
+    outcome = outcome_of(row)
+    news: OwnerNews | None = None
+    match event:
+        case LetterIssued() if event.letter in OWNER_LETTERS and outcome != "handling":
+            news = None if (event.letter, outcome) == ("acceptance", "completed") else outcome
+        case CaseClosed() if row.is_ex_officio or not (row.decision or event.completed):
+            news = outcome
+        case CaseWithdrawn() | CaseLapsed() | CaseClosedUnanswered():
+            news = outcome
+        case CaseReopened() if row.is_ex_officio or outcome == "handling":
+            news = "resumed" if row.decision else "reopened"
+        case AppealHandled():
+            news = _AFTER_APPEAL.get(event.step)
+    return news

@@ -1,0 +1,67 @@
+"""Whether a case is confirmed, as it follows from the owner's answers. See docs/owners.md."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import Literal
+
+from pydantic import BaseModel, ConfigDict, Field
+
+from services.cases.contract.types.owners import OwnerAnswerView, OwnerState
+from services.chassis.ids import new_id
+
+LINK_LIFETIME, TIME_TO_ANSWER = timedelta(days=60), timedelta(days=7)
+MAX_LINKS_BY_FIRM = 5
+MAX_ANSWERS = 10
+"""For each recipient. Each answer is a journal entry and a mail."""
+SIGNATURE_KIND = "FULLMAKT"
+AnswerKind = Literal["confirmed", "signed", "objected"]
+
+
+class Subject(BaseModel):
+    """What an owner is asked to confirm."""
+
+    model_config = ConfigDict(frozen=True)
+
+    firm_id: str
+    owner: str
+    property: str
+    work: str
+
+
+class Owner(BaseModel):
+    """Who is sent the links of a case. The answers are records of their own."""
+
+    model_config = ConfigDict(frozen=True)
+
+    must_confirm: bool = False
+    contact: str = ""
+    generation: str = Field(default_factory=new_id)
+    """Links of another generation are invalid."""
+    asked_about: Subject | None = None
+    """What the links of this generation ask about."""
+    sent_at: datetime | None = None
+    corrected_at: datetime | None = None
+    """When the owner or the property was last corrected. Earlier letters may be another's."""
+
+    def redirected(self, contact: str) -> Owner:
+        """Return the owner with this recipient, and with the earlier links ended."""
+        return self.model_copy(update={"contact": contact, "generation": new_id(), "sent_at": None})
+
+
+def state_of(owner: Owner, answers: Sequence[OwnerAnswerView]) -> OwnerState:
+    """Return the state. Only a later answer replaces an objection, whatever else changes."""
+    state: OwnerState = "waiting" if owner.must_confirm else "informed"
+    for each in answers:
+        if not each.void:
+            state = each.kind
+        elif state == "objected" and each.kind == "confirmed":
+            state = "waiting"
+    return state
+
+
+def masked(contact: str) -> str:
+    """Return enough of a contact to recognise it: `•••• 00 77` or `ka•••@example.no`."""
+    name, at, domain = contact.partition("@")
+    return f"{name[:2]}•••@{domain}" if at else name and f"•••• {name[-4:-2]} {name[-2:]}"

@@ -1,0 +1,101 @@
+"""Changes and views of a repair order, whose decision is the order itself."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.case import records
+from services.cases.case.guarded import GuardedCase
+from services.cases.case.locked import LockedCase
+from services.cases.case.sweeping import lock_as_system
+from services.cases.catalogue.statutory import statutory_types
+from services.cases.contract.events.endings import CaseClosed, CaseReopened
+from services.cases.contract.events.life import CaseAssigned
+from services.cases.contract.types.owners import RepairDemand, RepairOrder
+from services.cases.contract.types.parties import CaseLink, PersonRef
+from services.cases.domain.deadlines import local_day
+from services.cases.model import Case
+from services.cases.repair_orders.rules import Terms
+from services.cases.repair_orders.store import TERMS
+from services.cases.store import documents, identity
+from services.chassis.db.work import Work
+from services.chassis.norway import end_of_day
+
+# What the owner's letters say, in the language of letters to persons.
+FULFILLED = "Pålegget er oppfylt. Vi har godtatt meldingen {number} om at arbeidet er gjort."
+REPAIRED = "Vi har godtatt meldingen {number} om at feilen er utbedret, og gir ikke pålegg."
+RESUMED = "Saken er åpen igjen. Meldingen {number} om arbeidet er ikke lenger godtatt."
+REVOKED = "Pålegget er opphevet, og du trenger ikke følge det."
+NOT_ISSUED = "Vi gir ikke pålegg i denne saken."
+
+
+def terms_of(row: Case) -> Terms:
+    return Terms.model_validate(TERMS.get(row))
+
+
+def update(case: LockedCase, **changes: Any) -> None:
+    """Change the order's terms, and store the deadline, turn and stage that follow from them."""
+    row, terms = case.row, terms_of(case.row).model_copy(update=changes)
+    TERMS.set(row, terms)
+    row.expected_by = end_of_day(terms.due_on)
+    row.stage = terms.stage(row.status, local_day(case.work.now))
+    case.update_waiting_on()
+
+
+def follow_notices(work: Work, row: Case, number: str) -> None:
+    """Close an order that has an accepted notice, or reopen one that has lost its last."""
+    is_fulfilled = bool(terms_of(row).notices)
+    if is_fulfilled == (row.work_status == "closed"):
+        return
+    order = lock_as_system(work, row)
+    done = FULFILLED if row.decision else REPAIRED
+    reason = (done if is_fulfilled else RESUMED).format(number=number)
+    order.apply("close" if is_fulfilled else "reopen", facts={"reason": reason})
+    event = CaseClosed if is_fulfilled else CaseReopened
+    order.emit(event, reason=reason, record=records.of_step(order.last_step))
+
+
+def find_responsible(case: LockedCase) -> PersonRef | None:
+    """Return the actor or else the zone's caseworker, or else any caseworker."""
+    session, utility = case.work.session, case.row.utility
+    for person_id in (case.actor.user_id, case.zone.default_caseworker_id if case.zone else None):
+        if found := identity.find_caseworker(session, utility, person_id):
+            return found
+    return next(iter(identity.list_staff(session, utility, "caseworker")), None)
+
+
+def assign(case: LockedCase, person: PersonRef) -> None:
+    """Make a caseworker responsible who has not asked to be, and notify them."""
+    case.row.caseworker = person
+    case.note("assign", {"caseworker": person.name})
+    case.emit(CaseAssigned, former=None, assigned_by=None)
+
+
+def view(row: Case) -> RepairOrder:
+    terms, issued = terms_of(row), row.decision
+    latest = issued or next(reversed(row.earlier_decisions), None)
+    return RepairOrder(
+        **terms.model_dump(exclude={"notices"}),
+        ordered_at=row.decided_at,
+        text=latest.text if latest else "",
+        legal_basis=latest.legal_basis if latest else "",
+        appeal_until=row.appeal_until,
+        closed_by=next(iter(terms.notices), ""),
+        notices=[CaseLink(case_id=key, number=number) for key, number in terms.notices.items()],
+    )
+
+
+def demand(work: Work, row: Case) -> RepairDemand:
+    """Return what the order demands, without its text if any part of it is shielded from firms."""
+    terms, is_shielded = terms_of(row), documents.list_shielded(work.session, row.id)
+    text = row.decision.text if row.decision else row.form.get("description", "")
+    return RepairDemand(
+        number=row.number or "",
+        stage=terms.stage(row.work_status, local_day(work.now)),
+        kind=row.form.get("order_kind", "other"),
+        property=GuardedCase(work, row).type.properties(row.form)[0],
+        text=None if is_shielded else text,
+        due_on=terms.due_on,
+        is_issued=row.decision is not None,
+        notice_type=statutory_types().repair_notice,
+    )

@@ -1,0 +1,35 @@
+"""Every route that shows a part of a case is in the audit log."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis import clock
+
+READS = "SELECT count(*) FROM audit WHERE tag IN ('case_opened', 'document_read')"
+OF_NOTIFY = ("/notification", "/varsler/", "/failed-deliveries", "/public-notice")
+"""Routes about a case's notifications, which have none of its content."""
+
+
+def count_reads(town):
+    return sum(town.portal.sql(service, READS)[0][0] for service in ("cases", "documents"))
+
+
+def test_every_route_that_reads_a_case_logs_it(life, reader, monkeypatch):
+    life.ask_owner("a")
+    life.approve()
+    life.order("a", "tapping", clock.today() + timedelta(days=14))
+    ids = {name: values[0] for name, values in life.ids.items()} | {"secret": life.links()[-1]}
+    monkeypatch.setattr("services.chassis.db.audit.has_entry", lambda *_: False)
+    routes = [x for x in reader.routes if x.count("{") == 1 and not any(y in x for y in OF_NOTIFY)]
+    routes = [x for x in routes if "{case_id}" in x or "{order_id}" in x or x == "/eier/{secret}"]
+
+    logged = {}
+    for route in routes:
+        for who in ("staff", "a"):
+            before = count_reads(life.town)
+            if life.town.get(who, route.format(**ids)).status_code == 200:
+                logged[who, route] = count_reads(life.town) > before
+
+    assert len(logged) > 40
+    assert [read for read, is_logged in logged.items() if not is_logged] == []

@@ -1995,7 +1995,7 @@
   else: 403
   routes:
     POST /api/v1/meter-lookups: {body: {property: {kommunenr: "4601", gnr: 1, bnr: 1}}}
-    GET /api/v1/repair-orders/lookup: {query: {number: VA-2020-1, address: Storgata 1}}
+    GET /api/v1/repair-orders/lookup: {query: "number=VA-2020-1&address=Storgata+1"}
 
 - rule: The same users look up a repair order on its page
   of: contractor

@@ -240,9 +240,10 @@ def test_a_corrected_street_address_needs_a_new_confirmation(life, asked):
 
 
 def test_the_former_owner_gets_no_link_after_the_name_is_corrected(life, asked):
+    before = life.town.mail_to("per@liv.example")
     life.others.decide(correct(life, asked, "owner_name", "Kari Kjøper"))
 
-    assert len(life.town.mail_to("per@liv.example")) == 1
+    assert life.town.mail_to("per@liv.example") == before
 
 
 def test_the_firms_limit_counts_only_its_own_links(life):
@@ -327,9 +328,13 @@ def test_a_link_is_counted_once_and_only_if_the_case_allows_it(life):
         form = {"email": "per@liv.example", "key": key * 26}
         return life.town.post(f"/saker/{case_id}/eier", form).status_code
 
+    def counted():
+        return life.town.portal.sql("identity", "SELECT count(*) FROM send")[0][0]
+
+    before = counted()
     assert [send("ukjent", key) for key in "abcd"] == [404] * 4
     assert [send(life.town.case_id, "e") for _ in range(4)] == [303] * 4
-    assert len(life.links()) == 1
+    assert (len(life.links()), counted() - before) == (1, 1)
 
 
 def test_the_hand_written_routes_return_actions_with_labels(life):

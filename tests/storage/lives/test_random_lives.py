@@ -39,6 +39,7 @@ def possible_steps(life):
     orders = [x for x in case.orders if x.status in OPEN]
     is_handled, is_approved = status == "in_progress", status == "approved_with_conditions"
     is_running = status not in ("refused", "closed", "withdrawn")
+    is_confirmed = model.owner_state == "confirmed"
     is_forwarded = status == "appealed" and case.appeal.sent_on_at
     kinds = ["tapping"] if any(x.kind != "tapping" for x in orders) else ["shut_off", "tapping"]
     repairs = [x for x in life.others.orders if x not in life.others.revoked]
@@ -49,11 +50,14 @@ def possible_steps(life):
         "message": (2 * is_running, people),
         "note": (1,),
         "ask_owner": (
-            1 + 3 * is_handled,
+            1 + (3 if model.owner_contact else 10) * is_handled,
             ["staff", model.applicant],
             ["en@liv.example", "to@liv.example"],
         ),
-        "answer_as_owner": (6 * is_handled * bool(model.owner_contact), [True, False]),
+        "answer_as_owner": (
+            (3 if model.owner_answers else 20) * is_handled * bool(model.owner_contact),
+            [True, True, False],
+        ),
         "others.register": (0.5,),
         "others.give_notice": (1,),
         "others.order_repair": (2, open_repairs),
@@ -66,14 +70,26 @@ def possible_steps(life):
         "opinion": (2 * is_handled,),
         "extend": (is_handled,),
         "correct": (2 * is_handled, ["owner_name", "description"]),
-        "propose": (8 * is_handled, ["approved_with_conditions"] * 3 + ["refused"]),
+        "propose": (
+            (40 if is_confirmed else 8) * is_handled,
+            ["approved_with_conditions"] * 3 + ["refused"],
+        ),
         "decide": (30 * (status == "awaiting_approval"),),
-        "appeal": (2 * (status in ("refused", "approved_with_conditions") and not case.appeal),),
-        "forward_appeal": (10 * (status == "appealed" and not is_forwarded),),
-        "settle_appeal": (10 * bool(is_forwarded), [UpholdDecision, OverturnDecision]),
+        "appeal": (
+            (30 if is_confirmed else 2)
+            * (status in ("refused", "approved_with_conditions") and not case.appeal),
+        ),
+        "forward_appeal": (20 * (status == "appealed" and not is_forwarded),),
+        "settle_appeal": (
+            30 * (status == "appealed"),
+            [UpholdDecision, OverturnDecision] if is_forwarded else [OverturnDecision],
+        ),
         "join": (2 * is_running, [x for x in FIRMS if x not in firms]),
         "leave": (2, sorted(model.parties)),
-        "transfer": (2 * is_running, [x for x in FIRMS if x != model.applicant]),
+        "transfer": (
+            60 if is_confirmed and status == "appealed" else 2 * is_running,
+            [x for x in FIRMS if x != model.applicant],
+        ),
         "order": ((2 if orders else 12) * is_approved, firms, kinds, DAYS),
         "accept": (10, [x for x in orders if x.status == "sent"]),
         "move": (4, orders, DAYS),

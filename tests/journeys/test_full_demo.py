@@ -126,7 +126,7 @@ def test_documentation_waits_to_be_checked(log_in: dict[str, Visitor]) -> None:
 
 def test_owners_paper_cases_repair_orders_and_meters_are_shown(log_in):
     staff = log_in["caseworker"]
-    rows = [x for x in every(staff, "/cases") if x["type"] in ("PALEGG", "UTSL")]
+    rows = [x for x in every(staff, "/cases") if x["type"] in ("PALEGG", "UTBEDRING", "UTSL")]
     cases = [staff.get(f"/cases/{row['case_id']}") for row in rows]
     assert any(each["repair"] for each in cases)
     assert any("owner_waiting" in each["objection_kinds"] for each in cases)

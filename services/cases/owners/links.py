@@ -21,6 +21,8 @@ from services.chassis.keyed_hash import keyed_hash
 from services.chassis.messages import Actor
 from services.chassis.seal import seal
 
+CONTACT_FIELDS = ("owner_email", "owner_mobile")
+
 
 def hash_of(secret: str) -> str:
     return keyed_hash("owner-link", secret)
@@ -28,7 +30,7 @@ def hash_of(secret: str) -> str:
 
 def contact_in(form: dict[str, Any]) -> str:
     """Return where a form says that the owner is reached."""
-    return str(form.get("owner_email") or form.get("owner_mobile") or "")
+    return next((str(form[name]) for name in CONTACT_FIELDS if form.get(name)), "")
 
 
 def send(case: LockedCase, news: OwnerNews, *, by: Actor | None = None) -> None:

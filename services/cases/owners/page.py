@@ -42,6 +42,8 @@ def page_of(case: VisibleCase) -> OwnerPage:
         work="" if terms else described,
         answer=consent.own_answer and consent.own_answer.model_copy(update={"recipient": ""}),
         is_asked_again=bool(consent.own_answers) and consent.own_answer is None,
+        has_earlier_decision=bool(row.earlier_decisions),
+        reports_repair=notices.is_notice(case),
         answer_by=links.due_on(case),
         letters=_letters(consent),
         order=notices.view(case, for_staff=False).order if notices.is_notice(case) else None,

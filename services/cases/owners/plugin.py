@@ -33,7 +33,10 @@ class Owners(Plugin):
     def on_transition(self, case: LockedCase, change: Change) -> None:
         row, session = case.row, case.work.session
         if change.action == "send_advance_notice":
-            OWNER.set(row, Owner(contact=links.contact_in(row.form)))
+            contact = links.contact_in(row.form)
+            # The form only carried the contact here, and would show it after it was replaced.
+            case.set_form({k: v for k, v in row.form.items() if k not in links.CONTACT_FIELDS})
+            OWNER.set(row, Owner(contact=contact))
         elif (
             change.action == "submit"
             and row.type in utility_rules.get(session, row.utility).owner_confirms
@@ -64,13 +67,14 @@ class Owners(Plugin):
         if consent.stored is None or isinstance(event, OwnerLinkIssued):
             return
         owner, row.plugin_task = consent.owner, consent.firm_task
-        if owner.must_confirm and consent.is_open and owner.asked_about != consent.subject:
-            # An open page of an earlier link must not confirm what it does not show.
+        asks = owner.must_confirm and consent.is_open and owner.asked_about != consent.subject
+        if asks:  # an open page of an earlier link must not confirm what it does not show
             owner = owner.redirected(owner.contact)
             OWNER.set(row, owner.model_copy(update={"asked_about": consent.subject}))
-            links.send(case, "handling")
-        elif news := news_in(event, row):
+        if news := news_in(event, row):
             links.send(case, news)
+        if asks:
+            links.send(case, "handling")
 
     def view_fields(self, case: GuardedCase) -> dict[str, Any]:
         consent = Consent(case)

@@ -333,8 +333,10 @@ def test_a_link_is_counted_once_and_only_if_the_case_allows_it(life):
 
     before = counted()
     assert [send("ukjent", key) for key in "abcd"] == [404] * 4
-    assert [send(life.town.case_id, "e") for _ in range(4)] == [303] * 4
-    assert (len(life.links()), counted() - before) == (1, 1)
+    assert counted() == before
+    first, *repeats = [(send(life.town.case_id, "e"), counted()) for _ in range(4)]
+    assert (first[0], first[1] > before, repeats) == (303, True, [first] * 3)
+    assert len(life.links()) == 1
 
 
 def test_the_hand_written_routes_return_actions_with_labels(life):
@@ -356,3 +358,24 @@ def test_a_firm_cannot_replace_a_recipient_who_is_asked_again(life, change, firm
     with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
         life.ask_owner(firm, "venn@liv.example")
     assert "Saken er endret etter at du bekreftet" in shown_to_owner(life)
+
+
+@pytest.mark.parametrize("who", ["a", "staff"])
+def test_the_form_for_a_new_link_does_not_suggest_a_replaced_recipient(life, asked, who):
+    life.others.call(SendOwnerLink(case_id=asked.case_id, email="rett@liv.example"), "a")
+    assert 'value="per@liv.example"' not in life.town.get(who, f"/saker/{asked.case_id}").text
+
+    life.others.call(SendOwnerLink(case_id=asked.case_id), who)
+    assert len(life.town.mail_to("rett@liv.example")) == 2
+
+
+def test_an_owner_who_is_asked_again_also_learns_that_the_decision_was_overturned(life):
+    life.ask_owner("a")
+    life.approve()
+    life.transfer("b")
+    life.appeal()
+    life.settle_appeal(OverturnDecision)
+
+    *_earlier, overturned, asked = life.town.mail_to("eier@liv.example")
+    assert ("Vedtaket er opphevet" in overturned, "Bekreft arbeid" in asked) == (True, True)
+    assert "tidligere vedtaket gjelder ikke" in shown_to_owner(life)

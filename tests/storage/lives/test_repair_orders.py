@@ -7,7 +7,8 @@ import pytest
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm
-from services.cases.contract.operations.endings import CloseCase, ReopenCase
+from services.cases.contract.operations.endings import CloseCase, ReopenCase, ReopenNotice
+from services.cases.contract.operations.fees import AddPrice
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.operations.staff_cases import CorrectRegistration
@@ -225,3 +226,24 @@ def test_a_repair_after_the_advance_notice_is_not_called_an_order(life):
     letter = life.town.read(life.others.entries(case)[-1])
     for text in (letter, life.town.mail_to("pia@liv.example")[-1], owner_page(life, case)):
         assert "gir ikke pålegg" in text
+
+
+@pytest.mark.parametrize("was_accepted", [False, True])
+def test_a_notice_sent_by_mistake_is_free(life, order, was_accepted):
+    price = {"amount_ore": 100_000, "vat_percent": 25, "applies_from": days(0)}
+    life.call("staff", AddPrice(item="case:PALEGG", **price))
+    notice = life.town.submit("PALEGG", order_number=order.number)
+    if was_accepted:
+        life.others.call(CloseCase(case_id=notice.case_id))
+        life.others.call(ReopenNotice(case_id=notice.case_id, reason="Feil"))
+    life.others.call(CloseCase(case_id=notice.case_id, accepts=False))
+
+    assert life.others.reload(notice).charged_ore == 0
+
+
+def test_the_owner_reads_that_an_accepted_notice_fulfilled_no_order(life, order):
+    life.call("staff", SetRules(owner_confirms=["PALEGG"]))
+    notice = life.town.submit("PALEGG", order_kind="other", owner_email="per@liv.example")
+    life.others.call(CloseCase(case_id=notice.case_id))
+
+    assert "ikke oppfylt noe pålegg" in owner_page(life, notice)

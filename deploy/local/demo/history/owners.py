@@ -20,7 +20,7 @@ SCENES = read_content("owners")
 
 
 def story(timeline: Timeline, people: People) -> Story:
-    """Leave the owner's link unsent, so that a visitor can send it and close the order."""
+    """Leave the owner's link unanswered, so that a visitor can confirm and close the order."""
     script = Script(timeline, "owners")
     site = Site.pick(script.dice)
     yield timeline.at(40, 9)

@@ -172,6 +172,9 @@ class OwnerPage(Message):
     """This recipient's latest answer, if it still applies."""
     is_asked_again: bool = False
     """Whether the case has changed since this recipient confirmed it."""
+    has_earlier_decision: bool = False
+    reports_repair: bool = False
+    """Whether the case is a notice of work after a repair order."""
     answer_by: date | None = None
     letters: dict[str, str] = {}
     """The document ids of the letters that apply, by kind."""

@@ -81,8 +81,12 @@ owner:
   to_customer_help: The recipient gets a link to the decision and the letters, and another when the completion letter comes.
   asked_again: The case has changed since you confirmed. Check the firm, the property and the work, and answer again.
   letters_shielded: Part of the case is shielded, so the link has no letters. Contact us to get them.
+  same_or_other: Leave the fields empty to send to {contact}. If you choose another recipient, the earlier links end, and a confirmation from the former one does not count.
+  set_aside: The earlier decision no longer applies.
+  no_order: The notice has fulfilled no order. If you have received one, contact us.
+  firm_pays: We invoice the applicant, which is usually the firm.
 refusal:
-  OwnerLinkInvalid: The link no longer works. Contact us for a new one.
+  OwnerLinkInvalid: The link no longer works. Look for a newer message from us, or contact us.
 field:
   owner_links_spent: You have sent five links in this case. Write to us if the owner needs another.
   owner_waiting: The owner has not confirmed. Wait, or confirm that you will proceed.

@@ -81,8 +81,12 @@ owner:
   to_customer_help: Mottakeren får en lenke til vedtaket og brevene, og en ny når ferdigbrevet kommer.
   asked_again: Saken er endret etter at du bekreftet. Sjekk foretaket, eiendommen og arbeidet, og svar på nytt.
   letters_shielded: Noe i saken er skjermet, så brevene vises ikke med lenke. Ta kontakt med oss for å få dem.
+  same_or_other: La feltene stå tomme for å sende til {contact}. Velger du en annen mottaker, slutter de gamle lenkene å virke, og en bekreftelse fra den forrige teller ikke.
+  set_aside: Det tidligere vedtaket gjelder ikke lenger.
+  no_order: Meldingen har ikke oppfylt noe pålegg. Har du fått et pålegg, bør du ta kontakt med oss.
+  firm_pays: Vi fakturerer søkeren, som vanligvis er foretaket.
 refusal:
-  OwnerLinkInvalid: Lenken virker ikke lenger. Ta kontakt med oss for å få en ny.
+  OwnerLinkInvalid: Lenken virker ikke lenger. Se om du har fått en nyere melding fra oss, eller ta kontakt.
 field:
   owner_links_spent: Dere har sendt fem lenker i saken. Skriv til oss hvis eieren trenger en til.
   owner_waiting: Eieren har ikke bekreftet. Vent, eller bekreft at du går videre.

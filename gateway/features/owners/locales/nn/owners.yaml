@@ -81,8 +81,12 @@ owner:
   to_customer_help: Mottakaren får ei lenkje til vedtaket og breva, og ei ny når ferdigbrevet kjem.
   asked_again: Saka er endra etter at du stadfesta. Sjekk føretaket, eigedomen og arbeidet, og svar på nytt.
   letters_shielded: Noko i saka er skjerma, så breva blir ikkje viste med lenkje. Ta kontakt med oss for å få dei.
+  same_or_other: Lat felta stå tomme for å sende til {contact}. Vel du ein annan mottakar, sluttar dei gamle lenkjene å verke, og ei stadfesting frå den førre tel ikkje.
+  set_aside: Det tidlegare vedtaket gjeld ikkje lenger.
+  no_order: Meldinga har ikkje oppfylt noko pålegg. Har du fått eit pålegg, bør du ta kontakt med oss.
+  firm_pays: Vi fakturerer søkjaren, som vanlegvis er føretaket.
 refusal:
-  OwnerLinkInvalid: Lenkja verkar ikkje lenger. Ta kontakt med oss for å få ei ny.
+  OwnerLinkInvalid: Lenkja verkar ikkje lenger. Sjå om du har fått ei nyare melding frå oss, eller ta kontakt.
 field:
   owner_links_spent: De har sendt fem lenkjer i saka. Skriv til oss om eigaren treng ei til.
   owner_waiting: Eigaren har ikkje stadfesta. Vent, eller stadfest at du går vidare.

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.contract.errors import ActionNotOpen, FirmNotApproved, OwnerLinkInvalid
@@ -59,7 +61,13 @@ def send_owner_signature(request: SendOwnerSignature, work: Work) -> CaseView:
 
 def get_owner_page(request: GetOwnerPage, work: Work) -> OwnerPage:
     case = _open(work, request.secret)
-    record_case_read(work, case.row.id)
+    contact = Consent(case).owner.contact
+    reader = Actor(
+        utility=case.row.utility,
+        user_id=links.hash_of(f"{case.row.id} {contact}")[:32],
+        name=f"Eierens lenke ({rules.masked(contact)})",
+    )
+    record_case_read(replace(work, actor=reader), case.row.id)
     return page_of(case)
 
 

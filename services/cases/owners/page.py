@@ -45,7 +45,7 @@ def page_of(case: VisibleCase) -> OwnerPage:
         has_earlier_decision=bool(row.earlier_decisions),
         reports_repair=notices.is_notice(case),
         answer_by=links.due_on(case),
-        letters=_letters(consent),
+        letters=_letters(case),
         order=notices.view(case, for_staff=False).order if notices.is_notice(case) else None,
         zone=case.zone_contact,
     )
@@ -76,16 +76,15 @@ def _decision(case: GuardedCase) -> OwnerDecision | None:
     )
 
 
-def _letters(consent: Consent) -> dict[str, str]:
-    """Return the latest letter of each kind, unless it is set aside or may be another's."""
-    row, corrected_at = consent.row, consent.owner.corrected_at
-    history = reversed(cases.list_history(consent.case.work.session, row.id))
+def _letters(case: GuardedCase) -> dict[str, str]:
+    """Return the latest letter of each kind, unless it is set aside."""
+    row = case.row
+    history = reversed(cases.list_history(case.work.session, row.id))
     latest = takewhile(lambda x: row.is_ex_officio or x.status not in BEING_HANDLED, history)
     letters = {
         step.facts["letter"]: step.facts["document_id"]
         for step in reversed(list(latest))
         if step.action == "issue_letter" and step.facts["letter"] in OWNER_LETTERS
-        if corrected_at is None or step.at >= corrected_at
     }
     ended = {"repair_order": not row.decision, "completion": outcome_of(row) != "completed"}
     return {kind: document_id for kind, document_id in letters.items() if not ended.get(kind)}

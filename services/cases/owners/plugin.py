@@ -57,10 +57,7 @@ class Owners(Plugin):
         stays = has_objected if is_other else consent.is_recipient_fixed
         if not (owner.must_confirm and stays):
             owner = owner.redirected(given if is_redirected else "")
-            owner = owner.model_copy(update={"asked_about": None})
-        if is_other:
-            owner = owner.model_copy(update={"corrected_at": case.work.now})
-        OWNER.set(row, owner)
+            OWNER.set(row, owner.model_copy(update={"asked_about": None}))
 
     def on_event(self, case: LockedCase, event: Event) -> None:
         row, consent = case.row, Consent(case)

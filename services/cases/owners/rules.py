@@ -42,8 +42,6 @@ class Owner(BaseModel):
     asked_about: Subject | None = None
     """What the links of this generation ask about."""
     sent_at: datetime | None = None
-    corrected_at: datetime | None = None
-    """When the owner or the property was last corrected. Earlier letters may be another's."""
 
     def redirected(self, contact: str) -> Owner:
         """Return the owner with this recipient, and with the earlier links ended."""

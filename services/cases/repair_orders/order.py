@@ -19,12 +19,15 @@ from services.cases.repair_orders.rules import Terms
 from services.cases.repair_orders.store import TERMS
 from services.cases.store import documents, identity
 from services.chassis.db.work import Work
+from services.chassis.i18n import show_date
 from services.chassis.norway import end_of_day
 
 # What the owner's letters say, in the language of letters to persons.
 FULFILLED = "Pålegget er oppfylt. Vi har godtatt meldingen {number} om at arbeidet er gjort."
 REPAIRED = "Vi har godtatt meldingen {number} om at feilen er utbedret, og gir ikke pålegg."
-RESUMED = "Saken er åpen igjen. Meldingen {number} om arbeidet er ikke lenger godtatt."
+UNDONE = "Meldingen {number} om arbeidet er ikke lenger godtatt."
+RESUMED = "Pålegget gjelder igjen, med frist {day}."
+UNDER_APPEAL = "Klagen er fortsatt til behandling."
 REVOKED = "Pålegget er opphevet, og du trenger ikke følge det."
 NOT_ISSUED = "Vi gir ikke pålegg i denne saken."
 
@@ -48,11 +51,25 @@ def follow_notices(work: Work, row: Case, number: str) -> None:
     if is_fulfilled == (row.work_status == "closed"):
         return
     order = lock_as_system(work, row)
-    done = FULFILLED if row.decision else REPAIRED
-    reason = (done if is_fulfilled else RESUMED).format(number=number)
+    reason = _reason(row, number)
     order.apply("close" if is_fulfilled else "reopen", facts={"reason": reason})
     event = CaseClosed if is_fulfilled else CaseReopened
-    order.emit(event, reason=reason, record=records.of_step(order.last_step))
+    # During an appeal the case is neither closed nor reopened, so the letter must not say so.
+    record = records.of_step(
+        order.last_step, subject="message" if row.status == "appealed" else None
+    )
+    order.emit(event, reason=reason, record=record)
+
+
+def _reason(row: Case, number: str) -> str:
+    terms = terms_of(row)
+    if terms.notices:
+        sentences = [FULFILLED if row.decision else REPAIRED]
+    else:
+        sentences = [UNDONE, RESUMED] if row.decision else [UNDONE]
+    if row.status == "appealed":
+        sentences.append(UNDER_APPEAL)
+    return " ".join(sentences).format(number=number, day=show_date(terms.due_on, "nb"))
 
 
 def find_responsible(case: LockedCase) -> PersonRef | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 from services.chassis import clock
@@ -33,3 +34,13 @@ def test_every_route_that_reads_a_case_logs_it(life, reader, monkeypatch):
 
     assert len(logged) > 40
     assert [read for read, is_logged in logged.items() if not is_logged] == []
+
+
+def test_each_recipient_of_an_owners_link_is_a_reader_of_its_own(life):
+    for address in ("en@liv.example", "to@liv.example"):
+        life.ask_owner("staff", address)
+        for _ in range(2):
+            life.town.shown(f"/eier/{life.links()[-1]}", "public")
+
+    log = life.town.shown(f"/sporing?service=cases&stream=tries&chain=case:{life.town.case_id}")
+    assert re.findall(r"Eierens lenke \((\S+)\)", log) == ["to•••@liv.example", "en•••@liv.example"]

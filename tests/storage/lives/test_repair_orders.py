@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
+import re
+from datetime import timedelta
+
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.appeals import AppealDecision
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm
 from services.cases.contract.operations.endings import CloseCase, ReopenCase, ReopenNotice
 from services.cases.contract.operations.fees import AddPrice
+from services.cases.contract.operations.owners import SendOwnerLink
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.operations.staff_cases import CorrectRegistration
+from services.chassis import clock
 from services.documents.contract.operations import ShieldDocument
 from services.identity.contract.operations.utilities import SetModules
 from tests.storage.lives.other_cases import PLACE, days
@@ -247,3 +253,26 @@ def test_the_owner_reads_that_an_accepted_notice_fulfilled_no_order(life, order)
     life.others.call(CloseCase(case_id=notice.case_id))
 
     assert "ikke oppfylt noe pålegg" in owner_page(life, notice)
+
+
+def test_no_letter_calls_an_order_closed_or_reopened_during_its_appeal(life, order):
+    others = life.others
+    others.receive(AppealDecision, order, text="Jeg klager")
+    others.post()
+    notice = others.report_repair(order.case_id)
+    others.undo_repair(notice.case_id)
+
+    letters = [life.town.read(x) for x in others.unposted() if x.case_id == order.case_id]
+    fulfilled, resumed = letters
+    assert ("Pålegget er oppfylt" in fulfilled, "Pålegget gjelder igjen" in resumed) == (True, True)
+    for letter in letters:
+        assert "Klagen er fortsatt til behandling" in letter
+        assert not re.search("avsluttet|gjenåpnet", letter)
+
+
+def test_the_letters_remain_on_the_link_after_a_misspelt_name_is_corrected(life, order):
+    life.town.portal.set_clock(clock.now() + timedelta(minutes=1))
+    life.others.call(CorrectRegistration(case_id=order.case_id, name="Pia Rett", reason="Feil"))
+    life.others.call(SendOwnerLink(case_id=order.case_id, email="pia@liv.example"))
+
+    assert "Pålegg (PDF)" in owner_page(life, order)

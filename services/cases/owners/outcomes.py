@@ -1,4 +1,4 @@
-"""Where a case stands for its owner, and which steps the owner is notified of."""
+"""The outcome of a case for its owner, and the steps that the owner is notified of."""
 
 from __future__ import annotations
 

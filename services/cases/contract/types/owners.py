@@ -33,7 +33,7 @@ OwnerOutcome = Literal[
     "handling", "approved", "accepted", "refused", "statement", "completed", "closed", "withdrawn",
     "lapsed", "advance_notice", "ordered", "overdue", "fulfilled", "repaired", "revoked",
 ]  # fmt: skip
-"""Where a case stands for its owner, whether or not it is under appeal.
+"""The state of a case as its owner sees it, whether or not it is under appeal.
 
 `repaired` is an advance notice that was followed before any order was issued.
 """

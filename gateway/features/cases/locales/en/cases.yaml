@@ -60,7 +60,7 @@ next:
     draft: Fill in and submit
     submitted: The case has been submitted. We are registering it.
     received: We have received the case. A caseworker will be assigned soon.
-    in_progress: We are processing the case. You do not need to do anything now.
+    in_progress: We are processing the case, and will notify you when something happens.
     information_requested: We need more information. Reply to the items below.
     supplemented: We have received your reply and are reviewing it.
     awaiting_approval: The case has been assessed and is awaiting approval.

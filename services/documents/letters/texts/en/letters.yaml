@@ -85,7 +85,7 @@ decision:
   appeal_limit: The time limit for an appeal is {weeks} weeks from the day you receive this letter (Public Administration Act, section 29).
   appeal_until: "Deadline, counted from the date of this letter: {deadline}."
   appeal_stands: "The time limit for an appeal is the same as in the first letter: {deadline}."
-  appeal_how: You must appeal in writing through the contractor portal. State which decision you are appealing against, what you want changed and why (Public Administration Act, section 32).
+  appeal_how: You must appeal in writing, through the contractor portal, by post or by e-mail. State which decision you are appealing against, what you want changed and why (Public Administration Act, section 32).
   appeal_who: If we do not change the decision, we will forward your appeal to the appeal body for a decision.
   appeal_to: "If we do not change the decision, we will forward your appeal to the appeal body for a decision. Appeal body: {body}."
   appeal_rights: You have the right to see the case documents (Public Administration Act, sections 18 and 19). You may also ask for the decision not to be implemented until the appeal has been decided (section 42). Contact us if you need guidance.

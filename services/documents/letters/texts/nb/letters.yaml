@@ -85,7 +85,7 @@ decision:
   appeal_limit: Klagefristen er {weeks} uker fra den dagen dere mottar dette brevet (forvaltningsloven § 29).
   appeal_until: "Fristen regnet fra datoen på brevet: {deadline}."
   appeal_stands: "Klagefristen er den samme som i det første brevet: {deadline}."
-  appeal_how: Klagen skal være skriftlig og sendes til oss i Entreprenørportalen. Skriv hvilket vedtak dere klager på, hva dere ønsker endret, og hvorfor (forvaltningsloven § 32).
+  appeal_how: Klagen skal være skriftlig og sendes til oss i Entreprenørportalen, i posten eller på e-post. Skriv hvilket vedtak dere klager på, hva dere ønsker endret, og hvorfor (forvaltningsloven § 32).
   appeal_who: Endrer ikke vi vedtaket, sender vi klagen videre til klageinstansen, som avgjør den.
   appeal_to: "Endrer ikke vi vedtaket, sender vi klagen videre til klageinstansen, som avgjør den. Klageinstans: {body}."
   appeal_rights: Dere har rett til å se dokumentene i saken (forvaltningsloven §§ 18 og 19), og kan be om at vedtaket ikke blir gjennomført før klagen er avgjort (§ 42). Vi veileder dere gjerne.

@@ -85,7 +85,7 @@ decision:
   appeal_limit: Klagefristen er {weeks} veker frå den dagen de får dette brevet (forvaltningslova § 29).
   appeal_until: "Fristen rekna frå datoen på brevet: {deadline}."
   appeal_stands: "Klagefristen er den same som i det første brevet: {deadline}."
-  appeal_how: Klaga skal vere skriftleg og sendast til oss i Entreprenørportalen. Skriv kva vedtak de klagar på, kva de ønskjer endra, og kvifor (forvaltningslova § 32).
+  appeal_how: Klaga skal vere skriftleg og sendast til oss i Entreprenørportalen, i posten eller på e-post. Skriv kva vedtak de klagar på, kva de ønskjer endra, og kvifor (forvaltningslova § 32).
   appeal_who: Endrar ikkje vi vedtaket, sender vi klaga vidare til klageinstansen, som avgjer ho.
   appeal_to: "Endrar ikkje vi vedtaket, sender vi klaga vidare til klageinstansen, som avgjer ho. Klageinstans: {body}."
   appeal_rights: De har rett til å sjå dokumenta i saka (forvaltningslova §§ 18 og 19), og kan be om at vedtaket ikkje blir gjennomført før klaga er avgjord (§ 42). Vi rettleier dykk gjerne.

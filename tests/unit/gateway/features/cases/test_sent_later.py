@@ -19,7 +19,7 @@ from tests.unit.gateway.people import KARI, SIGRID, by_cookie
 
 pytestmark = pytest.mark.anyio
 STOP = "Grunneieren har trukket tillatelsen. Ikke godkjenn ennå."
-NOTHING_TO_DO = "Dere trenger ikke gjøre noe nå"
+BEING_HANDLED = "Vi behandler saken, og gir dere beskjed"
 
 
 def _entry(action: str, **facts: Any) -> TimelineEntry:
@@ -85,7 +85,7 @@ async def test_open_question_replaces_the_nothing_to_do_notice(
     bus.answer(ListMessages, _said(*messages))
     show_case(bus)
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
-    assert (NOTHING_TO_DO in page) is not waits
+    assert (BEING_HANDLED in page) is not waits
     assert ("Vi har spurt dere om noe" in page) is waits
 
 

@@ -1,6 +1,6 @@
 frame:
   regards: Regards,
-  no_reply: You cannot reply to this email. Send us a message in the portal instead.
+  no_reply: You cannot reply to this email. Our contact details are in the portal.
   reply: If you reply to this email, your reply and any attachments will be added to the case.
 reply:
   original: Original email.eml

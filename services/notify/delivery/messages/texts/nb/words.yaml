@@ -1,6 +1,6 @@
 frame:
   regards: Hilsen
-  no_reply: Du kan ikke svare på denne e-posten. Skriv til oss i portalen.
+  no_reply: Du kan ikke svare på denne e-posten. Du finner kontaktinformasjonen vår i portalen.
   reply: Svarer du på denne e-posten, kommer svaret inn på saken, med vedlegg.
 reply:
   original: Opprinnelig e-post.eml

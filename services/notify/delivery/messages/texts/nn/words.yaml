@@ -1,6 +1,6 @@
 frame:
   regards: Helsing
-  no_reply: Du kan ikkje svare på denne e-posten. Skriv til oss i portalen.
+  no_reply: Du kan ikkje svare på denne e-posten. Du finn kontaktinformasjonen vår i portalen.
   reply: Svarar du på denne e-posten, kjem svaret inn på saka, med vedlegg.
 reply:
   original: Opphavleg e-post.eml

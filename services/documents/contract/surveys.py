@@ -37,6 +37,7 @@ SurveyFaultCode = Literal[
     "wrong_format",
     "not_json",
     "cut_off",
+    "incomplete",
     "wrong_charset",
     "long_line",
     "no_unit",

@@ -31,7 +31,7 @@ from services.documents.inspection.inspect import inspect
 from services.documents.inspection.private_memory import keep_memory_private
 from services.documents.inspection.subject import Rejected, Subject
 from services.documents.inspection.whole import END_MARKER
-from services.documents.surveys import layer, pipes, survey
+from services.documents.surveys import layer, pipes, survey, systems
 from services.documents.surveys.checks import Expected
 
 ACCEPTED = b"accepted"
@@ -93,6 +93,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
             if "pdf_of" in about:  # converters must open files, so they have their own sandbox
                 _convert(opened, reply, about["pdf_of"])
                 return
+            if {"layer", "as_built"} & about.keys() or about.get("expected"):
+                systems.open_database()
             if "layer" in about:
                 layer.load_reader(os.pread(file, 16, 0))
             confine(_cpu_seconds(about), LAYER_MEMORY if "layer" in about else MEMORY)

@@ -38,6 +38,8 @@ def check(reading: Reading, expected: Expected) -> int | None:
     """
     if reading.stopped_early:
         return reading.coordinate_system
+    for line in reading.dangling.values():
+        reading.add_fault("incomplete", line)
     points = reading.every_point()
     if not points:
         if not reading.faults:

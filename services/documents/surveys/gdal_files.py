@@ -2,125 +2,82 @@
 
 from __future__ import annotations
 
-import codecs
 import io
 import os
+import re
 import struct
 import warnings
-import zipfile
-import zlib
-from collections.abc import Callable, Iterator
-from pathlib import PurePosixPath
+from collections.abc import Sequence
 from typing import Any
 
+from services.documents.surveys import stored_names
 from services.documents.surveys.layer_reading import (
     Feature,
     LayerContent,
+    Ring,
+    Table,
     Unusable,
     facts_of,
     known_attribute,
 )
-from services.documents.surveys.reading import Reading
-from services.documents.surveys.rings import Ring
-from services.documents.surveys.systems import from_free_text
-from services.documents.surveys.text import decode
 
-SQLITE, ZIP = b"SQLite format 3\0", b"PK\x03\x04"
-MAX_UNPACKED_BYTES = 300 * 1024 * 1024
-_SHAPEFILE = (".shp", ".shx", ".dbf", ".prj", ".cpg")
-"""The parts of a Shapefile. The first three are mandatory."""
-_WHOLE_FILES = (".gpkg", ".geojson", ".sos", ".sosi")
-_CODECS = ("cp437", "cp850", "cp865", "cp1252", "latin-1", "iso8859-10", "iso8859-15")
 _POINT, _LINE, _POLYGON = 1, 2, 3
 """Geometry types in well-known binary. The higher ones are collections."""
+_HARMLESS = re.compile(
+    "non conformant file extension"  # a file in memory has none
+    "|Measured \\(M\\) geometry types"
+    "|is not consistent with type in gpkg_geometry_columns"
+    "|invalid winding order|Non closed ring|organizePolygons"
+    "|only be partially supported|bad application_id|unrecognized user_version"
+    "|Non-conformant content for record|Invalid content for record"  # dates, which are not read
+    "|Field format '.*' not supported|Skipping field|parsed incompletely"
+    "|of gpkg_spatial_ref_sys"  # the portal reads the definition itself
+)
+"""GDAL's warnings that mean no loss of an object or a vertex. Any other refuses the file."""
 
 
 def load() -> None:
     """Load GDAL and open PROJ's database, before the sandbox forbids opening files."""
     os.environ["OPENBLAS_NUM_THREADS"] = "1"  # each of NumPy's threads reserves address space
-    for name in _CODECS:
-        codecs.lookup(name)
+    stored_names.load_codecs()
     from pyogrio import raw
 
     raw.read(b'{"type": "Point", "coordinates": [0, 0]}')
 
 
-def unzipped(content: bytes) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and content of each data set in a ZIP file. Raises Unusable.
-
-    A Shapefile is yielded as a ZIP of its own, because GDAL does not look in folders.
-    """
+def read(content: bytes, table: Table, reading: LayerContent) -> None:
+    """Add the features of a table, if GDAL reads all that the file holds. Raises Unusable."""
     try:
-        archive = zipfile.ZipFile(io.BytesIO(content))
-        members = {
-            PurePosixPath(each.filename.replace("\\", "/").lower()): each
-            for each in archive.infolist()
-            if "/._" not in f"/{each.filename}"  # macOS adds one for each file
-        }
-        if sum(each.file_size for each in members.values()) > MAX_UNPACKED_BYTES:
-            raise Unusable("too_large")
-        shapefiles = [path for path in members if path.suffix == ".shp"]
-        whole = [path for path in members if path.suffix in _WHOLE_FILES]
-        if bool(shapefiles) + len(whole) != 1:
-            raise Unusable("zip_content")
-        for path in whole:
-            yield "", archive.read(members[path])
-        for path in shapefiles:
-            with zipfile.ZipFile(packed := io.BytesIO(), "w") as own:
-                for part in map(path.with_suffix, _SHAPEFILE):
-                    if part in members:
-                        own.writestr(f"layer{part.suffix}", archive.read(members[part]))
-                    elif part.suffix in _SHAPEFILE[:3]:
-                        raise Unusable("part_missing", name=part.name)
-            yield path.stem, packed.getvalue()
-    except (zipfile.BadZipFile, zlib.error, RuntimeError, ValueError, EOFError, OSError):
-        raise Unusable("unreadable") from None
-
-
-def read(content: bytes, name: str, reading: LayerContent) -> None:
-    """Add the features of every table; `name` replaces a table's own. Raises Unusable."""
-    from pyogrio import list_layers
-
-    if content.startswith(SQLITE):  # QGIS leaves WAL mode on, which needs files beside this one
-        content = content[:18] + b"\1\1" + content[20:]
-    try:
-        with warnings.catch_warnings(action="ignore"):
-            for table, shape in list_layers(content):
-                if shape is not None:
-                    _read_table(content, table, name or table, reading)
+        with warnings.catch_warnings(record=True, action="always") as caught:
+            names, geometries, columns = _read_columns(content, table)
+        whole = (len(geometries), sum(map(bool, geometries))) == (table.objects, table.geometries)
+        if not (whole and all(_HARMLESS.search(str(each.message)) for each in caught or ())):
+            raise Unusable("part_damaged", name=table.name)
+        for geometry, *values in zip(geometries, *columns, strict=True):
+            facts = facts_of(dict(zip(names, values, strict=True)), table.name)
+            feature = Feature(len(reading.features) + 1, [], [], facts, table)
+            reading.features.append(feature)
+            if geometry:
+                _add_geometry(io.BytesIO(geometry), feature)
     except (RuntimeError, ValueError, LookupError, struct.error):
         raise Unusable("unreadable") from None
 
 
-def _read_table(content: bytes, table: str, name: str, reading: LayerContent) -> None:
+def _read_columns(content: bytes, table: Table) -> tuple[list[str], Sequence[bytes], list[Any]]:
+    """Return the names of the known attributes, the geometries, and the attributes' values."""
     from pyogrio import raw, read_info
 
-    # Many Shapefiles misstate their encoding. Latin-1 retains the bytes, for `_decoded`.
-    is_shapefile = content.startswith(ZIP)
-    source = {"layer": table, "encoding": "ISO-8859-1" if is_shapefile else None}
-    text: Callable[[Any], Any] = _decoded if is_shapefile else lambda value: value
-    wanted = [
-        each for each in read_info(content, **source)["fields"] if known_attribute(text(each))
-    ]
+    # Many Shapefiles misstate their encoding. Latin-1 retains the bytes, to be decoded here.
+    is_shapefile = table.encoding is not None
+    source = {"encoding": "ISO-8859-1"} if is_shapefile else {"layer": table.name}
+
+    def decoded(values: list[Any]) -> list[Any]:
+        return stored_names.decode_all(values, table.encoding or "") if is_shapefile else values
+
+    fields = list(read_info(content, **source)["fields"])
+    wanted = [x for x, name in zip(fields, decoded(fields), strict=True) if known_attribute(name)]
     about, _, geometries, columns = raw.read(content, columns=wanted, force_2d=True, **source)
-    names, has_lines = list(map(text, about["fields"])), False
-    for geometry, *values in zip(geometries, *(each.tolist() for each in columns), strict=True):
-        facts = facts_of(dict(zip(names, map(text, values), strict=True)), name)
-        reading.features.append(feature := Feature(len(reading.features) + 1, [], [], facts))
-        if geometry:
-            _add_geometry(io.BytesIO(geometry), feature)
-        has_lines = has_lines or bool(feature.paths or feature.polygons)
-    if has_lines:
-        system = (about["crs"] or "").split('"')[:2][-1]  # a code, or a WKT's name
-        if not system or system.startswith("Undefined"):
-            raise Unusable("no_system")
-        reading.name_system(system, from_free_text(system), 1)
-
-
-def _decoded(value: Any) -> Any:
-    if not isinstance(value, str) or value.isascii():
-        return value
-    return decode(value.encode("latin-1") + b" ", Reading()).rstrip()
+    return decoded(list(about["fields"])), geometries, [decoded(x.tolist()) for x in columns]
 
 
 def _add_geometry(wkb: io.BytesIO, feature: Feature) -> None:

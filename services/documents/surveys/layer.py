@@ -5,17 +5,24 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from functools import cache
 from itertools import chain
 from typing import NamedTuple
 
 from services.documents.contract.operations.map_layers import MAX_LAYER_OBJECTS, LayerFault
-from services.documents.surveys import gdal_files
+from services.documents.surveys import gdal_files, geopackage, shapefile, zip_files
 from services.documents.surveys.checks import printable
-from services.documents.surveys.layer_reading import LONGEST_TEXT, Feature, LayerContent, Unusable
+from services.documents.surveys.layer_reading import (
+    LONGEST_TEXT,
+    Feature,
+    LayerContent,
+    Table,
+    Unusable,
+)
 from services.documents.surveys.reading import Reading
 from services.documents.surveys.rings import Ring, closed_rings, polygons_of
 from services.documents.surveys.survey import READERS, recognises
-from services.documents.surveys.systems import WGS84, in_norway, to_degrees
+from services.documents.surveys.systems import WGS84, from_free_text, in_norway, to_degrees
 from services.documents.surveys.text import decode
 
 BATCH_OBJECTS, BATCH_VERTICES = 2000, 20_000
@@ -47,11 +54,12 @@ class _Object(NamedTuple):
     line: int
     paths: list[Ring]
     facts: dict[str, str]
+    table: Table | None
 
 
 def load_reader(head: bytes) -> None:
     """Load the library that a file with this signature needs. Call it before the sandbox closes."""
-    if head.startswith((gdal_files.SQLITE, gdal_files.ZIP)):
+    if head.startswith((geopackage.SIGNATURE, zip_files.SIGNATURE)):
         gdal_files.load()
 
 
@@ -61,7 +69,7 @@ def layer_lines(content: bytes, kind: str) -> Iterator[str]:
         reading = _parse(content)
         del content
         objects, skipped = _select(reading, kind)
-        batches = list(_in_batches(objects, _system_of(reading)))
+        batches = list(_in_batches(objects, reading))
     except Unusable as unusable:
         yield json.dumps({"fault": unusable.fault, "facts": unusable.facts})
     else:
@@ -72,12 +80,15 @@ def layer_lines(content: bytes, kind: str) -> Iterator[str]:
 
 def _parse(content: bytes) -> LayerContent:
     reading = LayerContent()
-    is_zip = content.startswith(gdal_files.ZIP)
-    for shapefile, part in gdal_files.unzipped(content) if is_zip else [("", content)]:
-        if shapefile or part.startswith(gdal_files.SQLITE):
-            gdal_files.read(part, shapefile, reading)
+    is_zip = content.startswith(zip_files.SIGNATURE)
+    for name, parts in zip_files.data_sets(content) if is_zip else [("", {"": content})]:
+        first, *_ = parts.values()
+        if ".shp" in parts:
+            shapefile.read(name, parts, reading)
+        elif first.startswith(geopackage.SIGNATURE):
+            geopackage.read(first, reading)
         else:
-            _parse_text(part, reading)
+            _parse_text(first, reading)
     for found in reading.faults:
         if fault := _FAULTS.get(found.code, "damaged"):
             raise Unusable(fault, line=found.line or 1, objects=found.facts["objects"])
@@ -105,6 +116,16 @@ def _system_of(reading: Reading) -> int:
     return reading.coordinate_system
 
 
+@cache
+def _system_of_table(table: Table) -> int:
+    if not table.system.strip():
+        raise Unusable("no_system")
+    if system := from_free_text(table.system):
+        return system
+    named = table.system.split('"')[:2][-1]  # a definition begins with its name
+    raise Unusable("unknown_system", name=printable(f"{named} ({table.name})", LONGEST_TEXT))
+
+
 def _select(reading: LayerContent, kind: str) -> tuple[list[_Object], int]:
     """Return one object for each line or polygon of the wanted kind, and the number left out."""
     if line := reading.dangling.get("TRASE" if kind == "pipes" else "FLATE"):
@@ -117,7 +138,7 @@ def _select(reading: LayerContent, kind: str) -> tuple[list[_Object], int]:
     for each in reading.features:
         if each.line not in reading.boundaries:
             parts = [[path] for path in each.paths] if kind == "pipes" else _areas(each, outlines)
-            chosen += (_Object(each.line, paths, each.facts) for paths in parts)
+            chosen += (_Object(each.line, paths, each.facts, each.table) for paths in parts)
             skipped += not parts
     if not chosen:
         raise Unusable("no_pipes" if kind == "pipes" else "no_areas")
@@ -137,21 +158,23 @@ def _areas(feature: Feature, outlines: set[int]) -> list[list[Ring]]:
     return [area for rings in groups for area in polygons_of(rings)]
 
 
-def _in_batches(objects: list[_Object], system: int) -> Iterator[str]:
+def _in_batches(objects: list[_Object], reading: LayerContent) -> Iterator[str]:
     batch, vertices = list[_Object](), 0
     for each in objects:
         own = sum(map(len, each.paths))
         if own > MAX_VERTICES:
             raise Unusable("too_large")
-        if batch and (len(batch) == BATCH_OBJECTS or vertices + own > BATCH_VERTICES):
-            yield _in_degrees(batch, system)
+        is_full = len(batch) == BATCH_OBJECTS or vertices + own > BATCH_VERTICES
+        if batch and (is_full or each.table is not batch[0].table):
+            yield _in_degrees(batch, reading)
             batch, vertices = [], 0
         batch.append(each)
         vertices += own
-    yield _in_degrees(batch, system)
+    yield _in_degrees(batch, reading)
 
 
-def _in_degrees(batch: list[_Object], system: int) -> str:
+def _in_degrees(batch: list[_Object], reading: LayerContent) -> str:
+    system = _system_of_table(batch[0].table) if batch[0].table else _system_of(reading)
     lines, east, north = zip(
         *((each.line, *at) for each in batch for path in each.paths for at in path), strict=True
     )

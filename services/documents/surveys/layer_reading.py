@@ -12,7 +12,7 @@ from services.documents.surveys.arcs import path_of
 from services.documents.surveys.checks import printable
 from services.documents.surveys.objects import CODE_FIELDS, OTHER, kind_of
 from services.documents.surveys.pipes import dimension_of, service_of, services_in, spellings
-from services.documents.surveys.reading import Line, Reading, number
+from services.documents.surveys.reading import Line, Reading, is_partial
 from services.documents.surveys.rings import Ring
 
 LONGEST_TEXT = 100
@@ -30,6 +30,19 @@ class Unusable(Exception):
         self.fault, self.facts = fault, facts
 
 
+class Table(NamedTuple):
+    """A Shapefile or a table of a GeoPackage, and what the file says that it holds."""
+
+    name: str
+    objects: int
+    geometries: int
+    """The number of objects whose geometry is not null."""
+    system: str
+    """The coordinate system's definition or code, as written. Empty if there is none."""
+    encoding: str | None = None
+    """The content of a Shapefile's `.cpg`. None for a GeoPackage, which is always UTF-8."""
+
+
 class Feature(NamedTuple):
     """One object of the file. A polygon is the lines of its outline and its holes."""
 
@@ -37,6 +50,7 @@ class Feature(NamedTuple):
     paths: list[Ring]
     polygons: list[list[Ring]]
     facts: dict[str, str]
+    table: Table | None = None
 
 
 @dataclass
@@ -76,22 +90,8 @@ class LayerContent(Reading):
             raise Unusable("other_format", name="TopoJSON")
         if str(members.get("geometryType")).startswith("esri"):
             raise Unusable("other_format", name="Esri JSON")
-        if isinstance(count := members.get("features"), int) and _is_partial(members, count):
-            raise Unusable("incomplete", objects=count)
-
-
-def _is_partial(members: Mapping[str, Any], count: int) -> bool:
-    """Return whether ArcGIS, a WFS or an OGC API says that it has more features than it sent."""
-    for content in (members, members.get("properties")):
-        if isinstance(content, dict) and content.get("exceededTransferLimit") in (True, "true"):
-            return True
-    totals = [number(str(members.get(key))) for key in ("numberMatched", "totalFeatures")]
-    if known := [total for total in totals if total is not None]:
-        return max(known) > count
-    links = members.get("links")
-    return isinstance(links, list) and any(
-        isinstance(link, dict) and link.get("rel") == "next" for link in links
-    )
+        if is_partial(members):
+            raise Unusable("incomplete", objects=members["features"])
 
 
 @lru_cache(maxsize=4096)

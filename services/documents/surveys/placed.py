@@ -14,7 +14,7 @@ from services.documents.surveys.survey import MAX_BYTES, READERS
 from services.documents.surveys.systems import in_norway, to_degrees
 from services.documents.surveys.text import decode
 
-_LOSSES = frozenset({"cut_off", "long_line", "bad_number", "no_coordinates"})
+_LOSSES = frozenset({"cut_off", "incomplete", "long_line", "bad_number", "no_coordinates"})
 """The faults that mean that an object or a vertex is missing."""
 _MISPLACED = frozenset({"no_unit", "systems_mixed"})
 """The faults that make every position unreliable."""

@@ -124,7 +124,9 @@ class Reading:
         """Mark the end of a SOSI group of a kind, or a feature in a collection; a subclass hook."""
 
     def end_collection(self, members: Mapping[str, Any]) -> None:
-        """Mark the end of a JSON object whose `features` are given as a count; a subclass hook."""
+        """Mark the end of a JSON object whose `features` are given as a count."""
+        if is_partial(members):
+            self.add_fault("incomplete")
 
     def ordered_faults(self) -> list[Fault]:
         """Return the faults, with whole-file faults first and the rest by line number."""
@@ -147,3 +149,19 @@ def number(text: str) -> float | None:
     except ValueError:
         return None
     return value if abs(value) < LARGEST_NUMBER else None
+
+
+def is_partial(members: Mapping[str, Any]) -> bool:
+    """Return whether ArcGIS, a WFS or an OGC API says that it has more features than it sent."""
+    if not isinstance(count := members.get("features"), int):
+        return False
+    for content in (members, members.get("properties")):
+        if isinstance(content, dict) and content.get("exceededTransferLimit") in (True, "true"):
+            return True
+    totals = [number(str(members.get(key))) for key in ("numberMatched", "totalFeatures")]
+    if known := [total for total in totals if total is not None]:
+        return max(known) > count
+    links = members.get("links")
+    return isinstance(links, list) and any(
+        isinstance(link, dict) and link.get("rel") == "next" for link in links
+    )

@@ -1,7 +1,7 @@
 """The coordinate systems of Norwegian surveys: how files name them, and how to transform them.
 
-The confined process cannot open PROJ's database, so the supported systems are defined here as
-PROJ pipelines. A test compares each with the EPSG registry.
+The supported systems are defined here as PROJ pipelines, so that each has one datum shift and needs
+no grid file. A test compares each with the EPSG registry.
 """
 
 from __future__ import annotations
@@ -9,9 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from functools import cache
+from math import dist, isclose, radians
 
-from pyproj import Transformer
+from pyproj import CRS, Proj, Transformer
 from pyproj.enums import TransformDirection
+from pyproj.exceptions import ProjError
 
 WGS84, EUREF89, WEB_MERCATOR = 4326, 4258, 3857
 UTM, WGS84_UTM, ED50_UTM, NTM, NGO = 25800, 32600, 23000, 5100, 27390
@@ -29,35 +31,49 @@ _ED50_SHIFT = "+x=-87 +y=-95 +z=-120"
 """EPSG's datum shifts for mainland Norway, accurate to 3 m (NGO 1948) and 7 m (ED50)."""
 
 
-def _old_datum(projection: str, ellipsoid: str, shift: str) -> str:
+_GRS80, _INTERNATIONAL = "+ellps=GRS80", "+ellps=intl"
+_GRS80_RADIUS = 6_378_137
+_SHIFTS = {_INTERNATIONAL: _ED50_SHIFT, _BESSEL_MODIFIED: _NGO_SHIFT}
+_SAMPLES = ((5.0, 11.0, 25.0), (59.0, 64.0, 70.0))
+"""Longitudes and latitudes at which two projections are compared."""
+
+
+def _projections() -> dict[int, tuple[str, str]]:
+    """Return the projection and the ellipsoid of each projected system.
+
+    EUREF89 and WGS 84 are treated as equal, as EPSG does; they differ by less than a metre.
+    """
+    found = {WEB_MERCATOR: ("+proj=webmerc", _GRS80)}
+    for zone in UTM_ZONES:
+        utm = f"+proj=utm +zone={zone}"
+        found[UTM + zone] = found[WGS84_UTM + zone] = utm, _GRS80
+        found[ED50_UTM + zone] = utm, _INTERNATIONAL
+    for zone in NTM_ZONES:
+        ntm = f"+proj=tmerc +lat_0=58 +lon_0={zone + 0.5} +x_0=100000 +y_0=1000000"
+        found[NTM + zone] = ntm, _GRS80
+    for axis, sixths in _NGO_AXES.items():
+        ngo = f"+proj=tmerc +lat_0=58 +lon_0={_OSLO_MERIDIAN + sixths / 6}"
+        found[NGO + axis] = ngo, _BESSEL_MODIFIED
+    return found
+
+
+def _steps(projection: str, ellipsoid: str) -> str:
+    steps = f"+step +inv {projection} {ellipsoid}"
+    if ellipsoid not in _SHIFTS:
+        return steps
     return (
-        f"+step +inv {projection} {ellipsoid} +step +proj=push +v_3 +step +proj=cart {ellipsoid}"
-        f" +step +proj=helmert {shift} +convention=position_vector"
+        f"{steps} +step +proj=push +v_3 +step +proj=cart {ellipsoid}"
+        f" +step +proj=helmert {_SHIFTS[ellipsoid]} +convention=position_vector"
         " +step +inv +proj=cart +ellps=GRS80 +step +proj=pop +v_3"
     )
 
 
-def _definitions() -> dict[int, str]:
-    """Return PROJ pipeline steps from each system to longitude and latitude in radians.
-
-    EUREF89 and WGS 84 are treated as equal, as EPSG does; they differ by less than a metre.
-    """
-    steps = dict.fromkeys((WGS84, EUREF89), "+step +proj=unitconvert +xy_in=deg +xy_out=rad")
-    steps[WEB_MERCATOR] = "+step +inv +proj=webmerc +ellps=WGS84"
-    for zone in UTM_ZONES:
-        utm = f"+proj=utm +zone={zone}"
-        steps[UTM + zone] = steps[WGS84_UTM + zone] = f"+step +inv {utm} +ellps=GRS80"
-        steps[ED50_UTM + zone] = _old_datum(utm, "+ellps=intl", _ED50_SHIFT)
-    for zone in NTM_ZONES:
-        ntm = f"+proj=tmerc +lat_0=58 +lon_0={zone + 0.5} +x_0=100000 +y_0=1000000"
-        steps[NTM + zone] = f"+step +inv {ntm} +ellps=GRS80"
-    for axis, sixths in _NGO_AXES.items():
-        ngo = f"+proj=tmerc +lat_0=58 +lon_0={_OSLO_MERIDIAN + sixths / 6}"
-        steps[NGO + axis] = _old_datum(ngo, _BESSEL_MODIFIED, _NGO_SHIFT)
-    return steps
-
-
-SUPPORTED = _definitions()
+_PROJECTIONS = _projections()
+SUPPORTED = {
+    **dict.fromkeys((WGS84, EUREF89), "+step +proj=unitconvert +xy_in=deg +xy_out=rad"),
+    **{epsg: _steps(*each) for epsg, each in _PROJECTIONS.items()},
+}
+"""PROJ pipeline steps from each system to longitude and latitude in radians."""
 HORIZONTAL_PART: dict[int, int] = {
     **{base + zone: UTM + zone for base in (5940, 6140, 3012) for zone in UTM_ZONES},
     **{base + zone: NTM + zone for base in (5940, 6140) for zone in NTM_ZONES},
@@ -67,6 +83,11 @@ HORIZONTAL_PART: dict[int, int] = {
 """EPSG codes that add heights (NN2000, NN54, ellipsoidal) or an axis order, mapped to the base
 system.
 """
+NORWEGIAN_CODES: dict[int, int] = {
+    **{base + zone: UTM + zone for base in (10982, 10990) for zone in UTM_ZONES},
+    **dict.fromkeys((10874, 10875), EUREF89),
+}
+"""The codes that EPSG has given "ETRS89-NOR [EUREF89]" since 2025, mapped to the same system."""
 _SOSI_CODES: dict[int, int] = {
     **{axis: NGO + axis for axis in _NGO_AXES},
     **{zone - 10: UTM + zone for zone in UTM_ZONES},
@@ -83,6 +104,8 @@ _HEIGHT_DATUMS = {
 }
 _WORD = re.compile(r"[A-Z]+|[0-9]+")
 _LONGEST_REMARK = 1000
+_DEFINITION = re.compile(r"[A-Z_]{4,9}CR?S ?\[.*|\+proj=.*", re.DOTALL | re.IGNORECASE)
+"""Well-known text, such as a `.prj` holds, or a PROJ string."""
 
 
 def name_of(epsg: int) -> str:
@@ -93,7 +116,7 @@ def name_of(epsg: int) -> str:
 def of_epsg(code: str) -> int | None:
     """Return the supported horizontal system that an EPSG code denotes, or None."""
     value = int(code) if code.isdecimal() and len(code) <= 5 else 0
-    return value if value in SUPPORTED else HORIZONTAL_PART.get(value)
+    return value if value in SUPPORTED else HORIZONTAL_PART.get(value, NORWEGIAN_CODES.get(value))
 
 
 def of_sosi(code: str) -> int | None:
@@ -101,12 +124,45 @@ def of_sosi(code: str) -> int | None:
     return _SOSI_CODES.get(int(code)) if code.isdecimal() and len(code) <= 3 else None
 
 
+def open_database() -> None:
+    """Open PROJ's database, which `of_definition` needs. An open one does not survive a fork."""
+    CRS.from_epsg(EUREF89)
+
+
+def of_definition(definition: str) -> int | None:
+    """Return the supported system with this ellipsoid and projection, whatever its name or code."""
+    try:
+        crs = CRS(definition)
+        while crs.is_compound or crs.is_bound:
+            crs = crs.source_crs or crs.sub_crs_list[0]
+        radius = crs.ellipsoid.semi_major_metre if crs.ellipsoid else 0.0
+        if crs.is_geographic:
+            in_degrees = isclose(crs.axis_info[0].unit_conversion_factor, radians(1))
+            return EUREF89 if in_degrees and round(radius) == _GRS80_RADIUS else None
+        given = list(zip(*Proj(crs)(*_SAMPLES), strict=True))
+    except (ProjError, ValueError):
+        return None
+    for epsg, (projection, ellipsoid) in _PROJECTIONS.items():
+        own = zip(*Proj(f"{projection} {ellipsoid}")(*_SAMPLES), strict=True)
+        if max(map(dist, given, own)) < 0.1:  # metres; another ellipsoid gives over a hundred
+            return epsg
+    return None
+
+
 def from_free_text(text: str) -> int | None:
     """Return the EPSG code named in free text: `EUR89 32`, `ETRS_1989_NTM_Zone_10`,
-    `urn:…:EPSG::5972`.
+    `urn:…:EPSG::5972`. A definition is identified by its content alone.
     """
+    if definition := _DEFINITION.search(text[: 10 * _LONGEST_REMARK]):
+        return of_definition(definition[0].rstrip("\0 \r\n"))
     words = _WORD.findall(text[:_LONGEST_REMARK].upper())
-    utm = ED50_UTM if "ED" in words else WGS84_UTM if "WGS" in words else UTM
+    utm = (
+        ED50_UTM
+        if {"ED", "1950", "INTERNATIONAL"} & {*words}
+        else WGS84_UTM
+        if "WGS" in words
+        else UTM
+    )
     for at, word in enumerate(words):
         following = words[at + 1 : at + 5]
         if word in ("EPSG", "SRID"):  # a version of the registry may come before the code

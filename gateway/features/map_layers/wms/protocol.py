@@ -11,10 +11,13 @@ from services.cases.contract.types.map_layers import Bounds
 from services.chassis.messages import Message
 
 VERSIONS = ("1.3.0", "1.1.1")
-UTM = tuple(f"EPSG:{base + zone}" for base in (25800, 32600) for zone in (33, 32, 35, 34, 36))
-SYSTEMS = ("EPSG:3857", "CRS:84", "EPSG:4326", "EPSG:4258", *UTM)
+UTM = {
+    f"EPSG:{base + zone}": zone for base in (25800, 32600, 10990) for zone in (33, 32, 35, 34, 36)
+}
+"""The zones, by their codes in ETRS89, WGS 84 and Norway's own EUREF89."""
+SYSTEMS = ("EPSG:3857", "CRS:84", "EPSG:4326", "EPSG:4258", *UTM, "EPSG:10875")
 """The usable coordinate systems, in order of preference. Pictures in UTM must be reprojected."""
-_LATITUDE_FIRST = ("EPSG:4326", "EPSG:4258")
+_LATITUDE_FIRST = ("EPSG:4326", "EPSG:4258", "EPSG:10875")
 """Version 1.3.0 follows EPSG's axis order. Version 1.1.1 always has the longitude first."""
 _OWN_PARAMETERS = frozenset(
     {

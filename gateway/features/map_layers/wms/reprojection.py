@@ -13,7 +13,7 @@ from math import dist
 from PIL import Image
 from pyproj import Transformer
 
-from gateway.features.map_layers.wms.protocol import WmsFailed, mercator
+from gateway.features.map_layers.wms.protocol import UTM, WmsFailed, mercator
 from services.cases.contract.types.map_layers import Bounds
 
 CELLS = 8
@@ -77,8 +77,7 @@ class Reprojection:
 
 @cache
 def _from_mercator(system: str) -> Transformer:
-    zone = int(system[-2:])
     return Transformer.from_pipeline(
         "+proj=pipeline +step +inv +proj=webmerc +ellps=WGS84"
-        f" +step +proj=utm +zone={zone} +ellps=GRS80"
+        f" +step +proj=utm +zone={UTM[system]} +ellps=GRS80"
     )

@@ -13,7 +13,8 @@ MAX_LAYER_OBJECTS = 500_000
 LayerFault = Literal[
     "format", "damaged", "cut_off", "no_system", "unknown_system", "systems_mixed", "no_unit",
     "outside_norway", "open_area", "no_pipes", "no_areas", "too_large", "other_format",
-    "incomplete", "unreadable", "zip_content", "part_missing", "bad_number",
+    "incomplete", "unreadable", "zip_content", "part_missing", "bad_number", "part_damaged",
+    "still_open", "zip_too_large",
 ]  # fmt: skip
 """Why a file cannot be imported. The field error's code is the same with the prefix `layer_`."""
 

@@ -85,7 +85,8 @@ def test_every_shapefile_in_a_zip_is_read(tmp_path, encoding, without):
 
 
 @pytest.mark.parametrize(
-    ("without", "fault"), [(".prj", "no_system"), (".dbf", "part_missing"), (".shp", "zip_content")]
+    ("without", "fault"),
+    [(".prj", "no_system"), (".dbf", "part_missing"), (".shp", "part_missing")],
 )
 def test_a_missing_part_of_a_shapefile_is_named(tmp_path, without, fault):
     write(tmp_path / "a.shp", struct.pack("<BII4d", 1, 2, 2, EAST, NORTH, EAST + 9, NORTH))

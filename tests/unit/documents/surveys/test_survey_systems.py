@@ -46,6 +46,12 @@ def test_each_compound_code_has_that_horizontal_part(epsg: int, horizontal: int)
         ("urn:ogc:def:crs,crs:EPSG::25832,crs:EPSG::5941", 25832),
         ("urn:ogc:def:crs:OGC:1.3:CRS84", 4326),
         ("EPSG:5950", 5110),
+        ("urn:ogc:def:crs:EPSG::11022", 25832),
+        ("EPSG:11017", 25835),
+        ("EPSG:10875", 4258),
+        ("European Datum 1950 UTM 32", 23032),
+        ("+proj=utm +zone=32 +ellps=intl +units=m", 23032),
+        ("+proj=utm +zone=32 +ellps=GRS80 +units=ft", None),
         ("UTM 99, EPSG:27700", None),
         ("EUREF89 UTM", None),
     ],
@@ -108,3 +114,10 @@ def test_nothing_is_assumed_when_the_points_would_be_outside_norway() -> None:
 
     assert [(f.code, f.severity) for f in found.survey.faults] == [("system_missing", "error")]
     assert (found.survey.ok, found.survey.checked_in, found.shapes) == (False, None, [])
+
+
+def test_a_survey_that_lacks_some_of_its_objects_is_refused():
+    one_page = geojson().replace('"features"', '"numberMatched": 9, "features"', 1)
+    assert faults(one_page, "geojson") == [(None, "incomplete")]
+    dangling = sosi().replace(".SLUTT", ".TRASE 98:\n..REF :99\n.SLUTT")
+    assert [code for _, code in faults(dangling, "sosi")] == ["incomplete"]

@@ -55,7 +55,7 @@ field:
   layer_format: We do not recognise the file's format. Export the layer as GeoJSON, SOSI, GeoPackage or zipped Shapefile.
   layer_damaged: "The file cannot be read at line {line} (objects read: {objects}). Export it again."
   layer_cut_off: The file ends too early, at line {line}. Export it again.
-  layer_no_system: "The file names no coordinate system. Export it with one: KOORDSYS in SOSI, crs in GeoJSON or .prj in a Shapefile."
+  layer_no_system: "The file, or one of its tables, names no coordinate system. Export it with one: KOORDSYS in SOSI, crs in GeoJSON or .prj in a Shapefile."
   layer_unknown_system: The coordinate system {name} is not supported. Use EUREF89 UTM, NTM or WGS 84.
   layer_systems_mixed: The file has several coordinate systems. Export everything in one.
   layer_no_unit: The SOSI header lacks ENHET.
@@ -82,6 +82,9 @@ field:
   layer_unreadable: The file is damaged, incomplete or locked with a password. Export it again.
   layer_zip_content: The ZIP file must contain either Shapefiles or one GeoPackage, GeoJSON or SOSI file. Export a file geodatabase first.
   layer_part_missing: The ZIP file lacks {name}. Include .shp, .shx, .dbf and .prj.
+  layer_part_damaged: "{name} is damaged, or does not have all the objects that the file declares. Nothing was imported. Export the layer again."
+  layer_still_open: The GeoPackage has changes that are not saved in it. Close it in the map program, and zip it again.
+  layer_zip_too_large: The map data in the ZIP file is over {most} MB unpacked. Split it into several layers.
 trail:
   did:
     map_layer_saved: Map layer saved

@@ -55,7 +55,7 @@ field:
   layer_format: Vi kjenner ikke igjen filformatet. Eksporter laget som GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP.
   layer_damaged: "Filen kan ikke leses ved linje {line} (objekter lest: {objects}). Eksporter den på nytt."
   layer_cut_off: Filen slutter for tidlig, ved linje {line}. Eksporter den på nytt.
-  layer_no_system: "Filen oppgir ikke koordinatsystem. Eksporter den med koordinatsystem: KOORDSYS i SOSI, crs i GeoJSON eller .prj i Shapefile."
+  layer_no_system: "Filen, eller en av tabellene i den, oppgir ikke koordinatsystem. Eksporter den med koordinatsystem: KOORDSYS i SOSI, crs i GeoJSON eller .prj i Shapefile."
   layer_unknown_system: Koordinatsystemet {name} støttes ikke. Bruk EUREF89 UTM, NTM eller WGS 84.
   layer_systems_mixed: Filen har flere koordinatsystemer. Eksporter alt i det samme.
   layer_no_unit: SOSI-hodet mangler ENHET.
@@ -82,6 +82,9 @@ field:
   layer_unreadable: Filen er skadet, ufullstendig eller låst med passord. Eksporter den på nytt.
   layer_zip_content: ZIP-filen må inneholde enten Shapefile eller én GeoPackage-, GeoJSON- eller SOSI-fil. En filgeodatabase må eksporteres først.
   layer_part_missing: ZIP-filen mangler {name}. Ta med .shp, .shx, .dbf og .prj.
+  layer_part_damaged: "{name} er skadet, eller har ikke alle objektene som filen oppgir. Ingenting er importert. Eksporter laget på nytt."
+  layer_still_open: GeoPackage-filen har endringer som ikke er lagret i den. Lukk den i kartprogrammet, og pakk den på nytt.
+  layer_zip_too_large: Kartdataene i ZIP-filen er over {most} MB utpakket. Del dem i flere lag.
 trail:
   did:
     map_layer_saved: Kartlag lagret

@@ -55,7 +55,7 @@ field:
   layer_format: Vi kjenner ikkje att filformatet. Eksporter laget som GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP.
   layer_damaged: "Fila kan ikkje lesast ved linje {line} (objekt lesne: {objects}). Eksporter henne på nytt."
   layer_cut_off: Fila sluttar for tidleg, ved linje {line}. Eksporter henne på nytt.
-  layer_no_system: "Fila oppgir ikkje koordinatsystem. Eksporter henne med koordinatsystem: KOORDSYS i SOSI, crs i GeoJSON eller .prj i Shapefile."
+  layer_no_system: "Fila, eller ein av tabellane i henne, oppgir ikkje koordinatsystem. Eksporter henne med koordinatsystem: KOORDSYS i SOSI, crs i GeoJSON eller .prj i Shapefile."
   layer_unknown_system: Koordinatsystemet {name} er ikkje støtta. Bruk EUREF89 UTM, NTM eller WGS 84.
   layer_systems_mixed: Fila har fleire koordinatsystem. Eksporter alt i det same.
   layer_no_unit: SOSI-hovudet manglar ENHET.
@@ -82,6 +82,9 @@ field:
   layer_unreadable: Fila er skadd, ufullstendig eller låst med passord. Eksporter henne på nytt.
   layer_zip_content: ZIP-fila må innehalde anten Shapefile eller éi GeoPackage-, GeoJSON- eller SOSI-fil. Ein filgeodatabase må eksporterast først.
   layer_part_missing: ZIP-fila manglar {name}. Ta med .shp, .shx, .dbf og .prj.
+  layer_part_damaged: "{name} er skadd, eller har ikkje alle objekta som fila oppgir. Ingenting er importert. Eksporter laget på nytt."
+  layer_still_open: GeoPackage-fila har endringar som ikkje er lagra i henne. Lukk henne i kartprogrammet, og pakk henne på nytt.
+  layer_zip_too_large: Kartdataa i ZIP-fila er over {most} MB utpakka. Del dei i fleire lag.
 trail:
   did:
     map_layer_saved: Kartlag lagra

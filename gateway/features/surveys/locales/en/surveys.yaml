@@ -58,6 +58,7 @@ survey:
     wrong_format: The content does not match the file extension. Export the file again.
     not_json: The file is not valid GeoJSON at this point. Export it again.
     cut_off: The file ends too early, so something may be missing. Export it again.
+    incomplete: The file refers to objects that it does not contain. Export the whole survey again.
     wrong_charset: The file does not use the character set it declares ({declared}), so Æ, Ø and Å will be wrong. Export it again.
     long_line: The line is too long to be read.
     no_unit: ENHET is missing from the file header. Without it, the points cannot be located.

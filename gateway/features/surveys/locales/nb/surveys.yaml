@@ -58,6 +58,7 @@ survey:
     wrong_format: Innholdet er ikke av den filtypen navnet sier. Eksporter filen på nytt.
     not_json: Her er filen ikke gyldig GeoJSON. Eksporter den på nytt.
     cut_off: Filen stopper for tidlig, så noe kan mangle. Eksporter den på nytt.
+    incomplete: Filen viser til objekter som ikke er med. Eksporter hele innmålingen på nytt.
     wrong_charset: Filen er ikke skrevet med tegnsettet den oppgir ({declared}). Da blir Æ, Ø og Å feil. Eksporter den på nytt.
     long_line: Linjen er for lang til å leses.
     no_unit: Filhodet mangler ENHET. Uten den vet ingen hvor punktene ligger.

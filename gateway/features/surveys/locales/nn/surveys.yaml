@@ -58,6 +58,7 @@ survey:
     wrong_format: Innhaldet er ikkje av den filtypen namnet seier. Eksporter fila på nytt.
     not_json: Her er fila ikkje gyldig GeoJSON. Eksporter ho på nytt.
     cut_off: Fila stoppar for tidleg, så noko kan mangle. Eksporter ho på nytt.
+    incomplete: Fila viser til objekt som ikkje er med. Eksporter heile innmålinga på nytt.
     wrong_charset: Fila er ikkje skriven med teiknsettet ho oppgjev ({declared}). Då blir Æ, Ø og Å feil. Eksporter ho på nytt.
     long_line: Linja er for lang til å lesast.
     no_unit: Filhovudet manglar ENHET. Utan den veit ingen kvar punkta ligg.

@@ -115,9 +115,10 @@ def test_a_name_must_resolve_to_public_addresses() -> None:
         asyncio.run(resolve())
 
 
-@pytest.mark.parametrize("system", ["EPSG:25832", "EPSG:25833", "EPSG:32635"])
+@pytest.mark.parametrize("system", ["EPSG:25832", "EPSG:25833", "EPSG:32635", "EPSG:11022"])
 def test_a_picture_in_utm_is_reprojected_and_shows_nothing_outside_the_box(wms, system):
-    to_utm = Transformer.from_crs("EPSG:4326", system, always_xy=True).transform
+    same = system.replace("11022", "25832")  # pyproj's registry is older than that code
+    to_utm = Transformer.from_crs("EPSG:4326", same, always_xy=True).transform
     wms.system, wms.manholes = system, (to_utm(*at(90, 80)), to_utm(*at(50, 102)))
     connection, allowed = connect(wms), InternalTargets(utility=(wms.origin,))
 

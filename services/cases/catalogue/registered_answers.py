@@ -9,12 +9,21 @@ from services.cases.contract.errors import InvalidForm
 from services.cases.contract.types.parties import ClientView
 from services.chassis.messages import FieldError
 
+CLIENT_NAME, CLIENT_ADDRESS = "owner_name", "owner_address"
+
 
 def as_client(case_type: CaseType, person: ClientView) -> dict[str, Any]:
     """Return the answers that name the person as the client of the work."""
     address = ", ".join(person.address.splitlines())[:200]
-    answers = {"owner_name": person.name, "owner_address": address}
+    answers = {CLIENT_NAME: person.name, CLIENT_ADDRESS: address}
     return {name: value for name, value in answers.items() if name in case_type.fields}
+
+
+def client_answers_of(case_type: CaseType, form: dict[str, Any], person: ClientView) -> set[str]:
+    """Return the answers about the client that repeat the person's details, and so follow them."""
+    own = as_client(case_type, person)
+    is_client = form.get(CLIENT_NAME) == own.get(CLIENT_NAME)
+    return {name for name, value in own.items() if is_client and form.get(name) == value}
 
 
 def with_answers(

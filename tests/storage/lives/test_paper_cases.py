@@ -21,8 +21,9 @@ from services.cases.contract.operations.fees import GetInvoiceBasis
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reading import GetCase, ListCases
-from services.cases.contract.operations.sent_letters import WithdrawLetter
+from services.cases.contract.operations.sent_letters import AcceptSupplement, WithdrawLetter
 from services.cases.contract.operations.staff_cases import CancelRegistration, CorrectRegistration
+from services.cases.contract.types.deficiencies import MissingItem
 from services.documents.contract.operations import ShieldDocument
 from services.documents.contract.operations.archive import SetArchiveSettings
 from services.documents.contract.operations.journal import (
@@ -276,3 +277,42 @@ def test_a_year_is_not_written_in_thousands(life):
     case = life.others.register("PASL-OLJE", separator_year=2022)
 
     assert re.search(r"år\S* 2022", life.town.shown(f"/saker/{case.case_id}"))
+
+
+def reply_about_client(life, same_person="", **answers):
+    """Ask for these answers in a letter, and register the reply on the page."""
+    case = life.others.register("SAN")
+    life.others.call(AssignCase(case_id=case.case_id))
+    missing = [MissingItem(code="correct_field", text="Rett dette", target=x) for x in answers]
+    [letter] = life.others.call(
+        RequestInformation(case_id=case.case_id, missing=missing)
+    ).deficiencies
+    form = {f"answers.{x.item_id}.value": answers[x.target] for x in letter.items}
+    form |= {"received_on": str(days(0)), "same_person": same_person}
+    sent = life.town.post(f"/saker/{case.case_id}/fra-sokeren/supplement", form)
+    return life.others.reload(case), sent
+
+
+def test_a_reply_that_corrects_the_clients_address_redirects_the_applicants_letters(life):
+    case, _ = reply_about_client(life, owner_address="Riktigvegen 4, 5003 Fjordby")
+    life.others.call(AcceptSupplement(case_id=case.case_id))
+    life.others.decide(case)
+
+    letter = life.town.letter(case.case_id, "decision")
+    assert ("Riktigvegen 4" in letter, "Postboks 7" in letter) == (True, False)
+
+
+def test_staff_say_whether_a_new_client_is_the_applicant(life):
+    case, asked = reply_about_client(life, owner_name="Sameiet Lia")
+    assert (case.status, 'name="same_person"' in asked.text) == ("information_requested", True)
+
+    case, _ = reply_about_client(life, "yes", owner_name="Pia Rettesen")
+    assert (case.applicant.name, case.client.name) == ("Pia Rettesen", "Pia Rettesen")
+
+
+def test_correcting_the_applicant_leaves_a_client_who_is_someone_else(life):
+    case, _ = reply_about_client(life, "no", owner_name="Sameiet Lia", owner_address="Lia 1")
+    assert (case.applicant.name, case.applicant.postal_address) == tuple(TO.values())
+
+    case = life.others.call(CorrectRegistration(case_id=case.case_id, **NAME_ONLY))
+    assert (case.client.name, case.client.address) == ("Sameiet Lia", "Lia 1")

@@ -92,7 +92,7 @@ async def show_from_applicant(
 @router.post(PATH)
 @on_refusal(
     show_from_applicant,
-    **{"registered.received_on": "received_on"},
+    **{"registered.received_on": "received_on", "registered.corrects_applicant": "same_person"},
     document_ids="scans",
     item="items",
 )
@@ -109,7 +109,11 @@ async def register_from_applicant(
     )
     values: dict[str, Any] = {name: text for name in typed if (text := form.text(name))}
     values["case_id"] = case_id
-    values["registered"] = {"received_on": form.text("received_on"), "document_ids": scans}
+    values["registered"] = {
+        "received_on": form.text("received_on"),
+        "document_ids": scans,
+        "corrects_applicant": form.text("same_person") or None,
+    }
     if operation is SupplementCase:
         await _supplement(request, caller, values, scans)
     elif operation is DeliverItem:

@@ -21,6 +21,11 @@ class Registration(Message):
     """The day of receipt, from which deadlines, lateness and fees are judged."""
     document_ids: list[str] = Field(default=[], max_length=20)
     """The scan, which enters the journal as incoming."""
+    corrects_applicant: bool | None = Field(default=None, exclude_if=lambda given: given is None)
+    """Whether a new name for the client corrects the applicant's, or names someone else.
+
+    It is required when a reply changes that name, and the applicant is the client.
+    """
 
 
 class UnlinkedAppeal(Message):

@@ -102,6 +102,7 @@ def _answer_letter(
         if answer.document_ids:
             gone = before - case.type.attachments(form).keys()
             replaced |= dict.fromkeys(gone, answer.document_ids[0])
+    on_behalf.follow_client(case, form)
     case.set_form(case.type.visible(form))
     answered = [item for item in items if item.id in {answer.item_id for answer in answers}]
     outcome = "partial" if any(item.state == "open" for item in items) else "complete"

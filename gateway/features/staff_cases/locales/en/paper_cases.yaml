@@ -20,6 +20,9 @@ from_applicant:
   answered_help: The other items stay open.
   no_item: None of the items
   no_item_yes: Register it as a supplement
+  same_person: Who is the new client?
+  same_person_yes: The applicant. Correct the recipient of letters and the invoice.
+  same_person_no: Someone else. The applicant still gets letters and the invoice.
   text: What does the applicant write?
   reason: The applicant's reason
   until: Requested deadline

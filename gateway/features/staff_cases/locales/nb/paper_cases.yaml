@@ -20,6 +20,9 @@ from_applicant:
   answered_help: De andre punktene står åpne.
   no_item: Ingen av punktene
   no_item_yes: Registrer det som en ettersending
+  same_person: Hvem er den nye tiltakshaveren?
+  same_person_yes: Søkeren selv. Rett mottakeren av brev og faktura.
+  same_person_no: En annen. Søkeren får fortsatt brev og faktura.
   text: Hva skriver søkeren?
   reason: Søkerens begrunnelse
   until: Ønsket frist

@@ -20,6 +20,9 @@ from_applicant:
   answered_help: Dei andre punkta står opne.
   no_item: Ingen av punkta
   no_item_yes: Registrer det som ei ettersending
+  same_person: Kven er den nye tiltakshavaren?
+  same_person_yes: Søkjaren sjølv. Rett mottakaren av brev og faktura.
+  same_person_no: Ein annan. Søkjaren får framleis brev og faktura.
   text: Kva skriv søkjaren?
   reason: Grunngivinga til søkjaren
   until: Ønskt frist

@@ -55,6 +55,17 @@ def technical_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, 
     ]
 
 
+def kind_of_work(case_type: CaseType, values: Values) -> str:
+    """Return, in bokmål, the form's first choice about the work, and what is done to a meter."""
+    steps = (each for each in case_type.definition.steps if each.key not in _COMMON_STEPS)
+    choices = [x for step in steps for x in step.fields if x.type in ("choice", "choices")]
+    return "\n".join(
+        f"{x.label['nb'].rstrip('?')}: {format_answer(x, values[x.name], {}, 'nb')}"
+        for x in choices
+        if x.name in values and (x is choices[0] or x.name == "meter_work")
+    )
+
+
 def format_answer(
     field: FieldView, value: Any, filenames: Mapping[str, str], language: Language
 ) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cached_property
 
 from services.cases.case.guarded import GuardedCase
+from services.cases.catalogue.receipt import kind_of_work
 from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.enums import FirmTask
 from services.cases.contract.types.owners import (
@@ -35,7 +36,11 @@ class Consent:
         row = self.row
         work = str(row.form.get("description", ""))
         return Subject(
-            firm_id=row.firm_id, owner=row.client_text, property=row.property_text, work=work
+            firm_id=row.firm_id,
+            owner=row.client_text,
+            property=row.property_text,
+            work=work,
+            kind=kind_of_work(self.case.type, row.form),
         )
 
     @cached_property
@@ -130,7 +135,7 @@ class Consent:
     def _why_void(self, answer: OwnerAnswer, file_kind: str, file_state: str) -> VoidReason:
         if answer.kind == "objected":
             return ""
-        if answer.subject != self.subject:
+        if not (answer.subject and answer.subject.covers(self.subject)):
             return "changed"
         if answer.kind == "confirmed":
             return "" if answer.recipient == self.owner.contact else "other_recipient"

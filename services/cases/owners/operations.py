@@ -99,6 +99,7 @@ def _ensure_allowed(case: LockedCase, action: OwnerAction) -> None:
 
 def _open(work: Work, secret: str) -> LockedCase:
     """Lock the link's case for an anonymous actor, ignoring any session on the device."""
+    secret = secret.rstrip(".,;:!?)]>»\"'")  # some apps link the end of the sentence too
     link = work.session.get(OwnerLink, links.hash_of(secret))
     if link is None or link.expires_at <= work.now:
         raise OwnerLinkInvalid

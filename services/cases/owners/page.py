@@ -6,6 +6,7 @@ from itertools import takewhile
 
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.visible import VisibleCase, shared_fields
+from services.cases.catalogue.receipt import kind_of_work
 from services.cases.contract.types.owners import OWNER_LETTERS, OwnerDecision, OwnerPage, OwnerState
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import Withheld
@@ -21,7 +22,8 @@ from services.cases.store import cases
 def page_of(case: VisibleCase) -> OwnerPage:
     """Build the page, without the text that is shielded from the parties."""
     row, consent, terms = case.row, Consent(case), TERMS.get(case.row)
-    described = str((row.withheld or Withheld()).form(row.form).get("description", ""))
+    form = (row.withheld or Withheld()).form(row.form)
+    described = str(form.get("description", ""))
     page = OwnerPage(
         case_id=row.id,
         number=row.number or "",
@@ -39,7 +41,7 @@ def page_of(case: VisibleCase) -> OwnerPage:
         repair_by=terms.repair_by if terms else None,
         decision=_decision(case),
         outcome=outcome_of(row),
-        work="" if terms else described,
+        work="" if terms else f"{kind_of_work(case.type, form)}\n{described}".strip(),
         answer=consent.own_answer and consent.own_answer.model_copy(update={"recipient": ""}),
         is_asked_again=bool(consent.own_answers) and consent.own_answer is None,
         has_earlier_decision=bool(row.earlier_decisions),
@@ -86,5 +88,10 @@ def _letters(case: GuardedCase) -> dict[str, str]:
         for step in reversed(list(latest))
         if step.action == "issue_letter" and step.facts["letter"] in OWNER_LETTERS
     }
-    ended = {"repair_order": not row.decision, "completion": outcome_of(row) != "completed"}
+    outcome = outcome_of(row)
+    ended = {
+        "advance_notice": outcome == "revoked",
+        "repair_order": not row.decision or outcome == "revoked",
+        "completion": outcome != "completed",
+    }
     return {kind: document_id for kind, document_id in letters.items() if not ended.get(kind)}

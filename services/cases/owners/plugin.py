@@ -64,7 +64,8 @@ class Owners(Plugin):
         if consent.stored is None or isinstance(event, OwnerLinkIssued):
             return
         owner, row.plugin_task = consent.owner, consent.firm_task
-        asks = owner.must_confirm and consent.is_open and owner.asked_about != consent.subject
+        is_asked = owner.asked_about and owner.asked_about.covers(consent.subject)
+        asks = owner.must_confirm and consent.is_open and not is_asked
         if asks:  # an open page of an earlier link must not confirm what it does not show
             owner = owner.redirected(owner.contact)
             OWNER.set(row, owner.model_copy(update={"asked_about": consent.subject}))

@@ -28,6 +28,12 @@ class Subject(BaseModel):
     owner: str
     property: str
     work: str
+    kind: str | None = None
+    """The kind of work. None in an answer from release 0.4, whose page did not show it."""
+
+    def covers(self, present: Subject) -> bool:
+        """Return whether the case is still as it was when this was asked."""
+        return self in (present, present.model_copy(update={"kind": None}))
 
 
 class Owner(BaseModel):

@@ -379,3 +379,28 @@ def test_an_owner_who_is_asked_again_also_learns_that_the_decision_was_overturne
     *_earlier, overturned, asked = life.town.mail_to("eier@liv.example")
     assert ("Vedtaket er opphevet" in overturned, "Bekreft arbeid" in asked) == (True, True)
     assert "tidligere vedtaket gjelder ikke" in shown_to_owner(life)
+
+
+def test_a_form_without_a_description_shows_its_kind_of_work_and_asks_again_if_that_changes(life):
+    life.call("staff", SetRules(owner_confirms=["VMAL"]))
+    case = life.town.submit("VMAL", owner_email="per@liv.example", **swap())
+    assert "Bytte av måler" in shown_to_owner(life, case.case_id)
+    life.call("c", AnswerAsOwner(secret=life.links(case.case_id)[-1], confirms=True))
+
+    assert correct(life, case, "meter_work", "remove").objection_kinds == ["owner_waiting"]
+    assert "Nedtak av måler" in shown_to_owner(life, case.case_id)
+
+
+def test_the_link_of_a_revoked_order_no_longer_offers_the_order(life):
+    case_id = life.others.give_notice(email="per@liv.example").case_id
+    life.others.order_repair(case_id)
+    assert "Pålegg (PDF)" in shown_to_owner(life, case_id)
+    life.others.revoke_order(case_id)
+
+    assert "(PDF)" not in shown_to_owner(life, case_id)
+
+
+def test_a_link_opens_with_the_end_of_the_sentence_attached(life):
+    life.ask_owner("a")
+
+    assert owner_page(life, f"{life.links()[-1]}).").status_code == 200

@@ -167,7 +167,7 @@ class OwnerPage(Message):
     decision: OwnerDecision | None
     outcome: OwnerOutcome = "handling"
     work: str = ""
-    """The application's description of the work."""
+    """The application's kind of work, and its description."""
     answer: OwnerAnswerView | None = None
     """This recipient's latest answer, if it still applies."""
     is_asked_again: bool = False

@@ -51,6 +51,7 @@ from services.cases.contract.events.life import (
     CaseCreated,
     RegistrationCorrected,
 )
+from services.cases.contract.events.meters import MeterWorkReported
 from services.cases.contract.events.orders import (
     OrderCancelled,
     OrderPlaced,
@@ -163,6 +164,7 @@ class DocumentsService:
         OrderReopened,
         TimeRequested,
         TimeRequestSettled,
+        MeterWorkReported,
         # These matter only when staff register them, or when the applicant is a person.
         DocumentationDelivered,
         DocumentationReminded,

@@ -17,7 +17,6 @@ SHORT_OR_OURS = {
     "gateway/ui/icons.py": "files of a pinned package",
     "gateway/ui/summaries.py": "our own pages, in which nobody else's text has a `<`",
     "gateway/platform/session/access.py": "its fixed prefix allows only one match attempt",
-    "services/cases/meters/rules.py": "anchored, and no repeat exceeds 40 digits",
     "services/chassis/transport/unit_of_work.py": "as in the gateway",
     "services/documents/surveys/pipes.py": "a value is cut to 60 characters first",
     "services/identity/catalogue/common_passwords.py": "a password has at most 128 letters",

@@ -14,6 +14,7 @@ from gateway.features.administration.readiness import POINTS
 from gateway.features.as_built import comparison as as_built
 from gateway.features.cases.main_action import BY_STATUS, PREPARE_APPEAL
 from gateway.features.cases.progress import STEPS
+from gateway.features.meters.downloads import WORKBOOK_COLUMNS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.features.properties.timeline import PropertyEventKind
@@ -58,7 +59,12 @@ from services.cases.contract.types.legacy_cases import (
     LegacyRemark,
     LegacyState,
 )
-from services.cases.contract.types.meters import METER_COLUMNS, MeterOutcome
+from services.cases.contract.types.meters import (
+    METER_COLUMNS,
+    MeterFactKind,
+    MeterOutcome,
+    MeterWorkField,
+)
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.opinions import OpinionState
 from services.cases.contract.types.owners import (
@@ -158,6 +164,8 @@ NOTED = frozenset(
         "bring_over",
         "correct_party",
         "correct_registration",
+        "report_meter_work",
+        "dismiss_meter_job",
         "end_party",
         "invite_party",
         "link_appeal",
@@ -207,6 +215,10 @@ RECORDED = frozenset(key_of(tag) for tag in audit_log_tags())
 """The translation keys of audit log tags. A notification about one uses the same name."""
 CLOSED: dict[str, frozenset[str]] = {
     "meters.column.": frozenset(METER_COLUMNS.headers),
+    "meters.billing.": frozenset(WORKBOOK_COLUMNS),
+    "meters.fact.": frozenset(get_args(MeterFactKind)),
+    "meters.line.": frozenset({"swap", "fitting", "removal", "reversal"}),
+    "meters.work.": frozenset(get_args(MeterWorkField)),
     "meters.outcome.": frozenset(get_args(MeterOutcome)),
     "owner.state.": frozenset(get_args(OwnerState)),
     "register_case.channels.": frozenset(get_args(StaffChannel)),

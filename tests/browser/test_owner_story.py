@@ -104,29 +104,3 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
         caseworker.page.click("[data-main-action]")
     owner.goto(order_link)
     expect(owner.locator("main")).to_contain_text("Pålegget er oppfylt")
-
-
-def test_an_imported_meter_is_filled_in_and_another_size_is_explained_at_once(new_client):
-    window = staff_window(new_client, "administrator", "/malere/import")
-    rows = "Målernr;Adresse\n55667788;Eksempelvn 18\nukjent;Storgata 9\n".encode("cp1252")
-    window.page.set_input_files(
-        "[name=file]", {"name": "m.csv", "mimeType": "text/csv", "buffer": rows}
-    )
-    for button in ("[value=try]", "[value=run]"):
-        with window.page.expect_navigation():
-            window.page.click(button)
-    expect(window.page.locator("main")).to_contain_text("Skriv et målernummer")
-
-    plumber = new_client(viewport=PHONE)
-    plumber.log_in(*FIRM_ADMIN, at="/saker/ny/VMAL/rask")
-    page = plumber.page
-    page.wait_for_selector("form[data-quick][data-ready]")
-    page.fill("[name$='.address']", "Eksempelveien 18")
-    page.get_by_role("option", name="Eksempelveien 18").first.click()
-    expect(page.locator("[name=old_meter_number]")).to_have_value("55667788")
-    page.click(".declared > details > summary")
-    page.click("summary[data-answer=meter_size]")
-    page.get_by_label("DN 25").check()
-    expect(page.get_by_label("Hvorfor må måleren være større?")).to_be_visible()
-    expect(page.locator("[name=meter_place]").first).to_be_hidden()
-    look(page, "quick-size")

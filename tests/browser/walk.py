@@ -13,6 +13,7 @@ NOT_PAGES = {
     "/min-side/sikkerhet/ansattporten": "needs a step-up; checked in test_van_login.py",
     "/min-side/sikkerhet/ansattporten/koble": "redirects to Ansattporten",
     "/eier/{secret}/brev/{kind}": "a PDF",
+    "/malere/{number}": "checked in test_meters.py",
     "/import/rad": "a row of a file that came in, looked at in test_going_live.py",
     "/saker/{case_id}/rett-opplysninger": "checked in test_paper_story.py",
     "/innsyn/{request_id}": "checked in test_access_requests.py",

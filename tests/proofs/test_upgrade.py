@@ -69,6 +69,7 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             if before.stored.staff_cases:
                 upgrade_modules.assert_owners_and_orders_are_converted(clients, before.stored)
                 upgrade_modules.assert_paper_cases_are_repaired(clients, before.stored)
+                upgrade_modules.assert_meters_are_converted(clients)
         testbed.stop()
 
         if has_backups:

@@ -20,6 +20,8 @@ from tests.storage.cases.meter_forms import swap
 from tests.support.waiting import until
 
 PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 500, "address": "Stikkledningen 3"}
+NEIGHBOUR = PLACE | {"bnr": 501, "address": "Stikkledningen 5"}
+BY_ADDRESS = PLACE | {"bnr": 502, "address": "Øvreveien 7B"}
 OWNER = {"name": "Pia Bjørnås", "postal_address": "Postboks 7, 5001 Fjordby"}
 OWNER_MAIL, OBJECTION = "pia@eier.example", "Jeg har ikke bestilt dette."
 
@@ -144,7 +146,9 @@ def assert_paper_cases_are_repaired(clients: data.Users, stored: data.Stored) ->
 
 def _meter_swap(clients: data.Users, stored: data.Stored) -> None:
     firm, administrator = clients["firm"], clients["administrator"]
-    register = "målernummer;gnr;bnr;stand\nA1;164;500;100".encode()
+    register = (
+        "målernr;gnr;bnr;stand;adresse\nA1;164;500;100\nA2;164;501;200\nA3;;;;Øvre vei 7 B".encode()
+    )
     administrator.request_json("POST", "/operator/meters/import?dry_run=false", content=register)
     case_id = complete_draft(firm, "VMAL", **swap("A1", "B1", properties=[PLACE]))
     until(lambda: submitted(firm, case_id), what="the swap's submission")
@@ -152,6 +156,28 @@ def _meter_swap(clients: data.Users, stored: data.Stored) -> None:
     data.letter(firm, case_id, "receipt")
     administrator.post("/operator/meter-exports")
     stored.settings.append(f"/operator/cases/{case_id}/meter-swaps")
+    unnumbered = complete_draft(firm, "VMAL", **swap("A2", None, properties=[NEIGHBOUR]))
+    until(lambda: submitted(firm, unnumbered), what="the second swap's submission")
+    clients["caseworker"].act(unnumbered, "accept_notice", sure=True)
+    clients["caseworker"].act(unnumbered, "close", sure=True)
+
+
+def assert_meters_are_converted(clients: data.Users) -> None:
+    """Assert that 0.4's register is whole, and that undoing its swap restores the old meter."""
+    office = clients["administrator"]
+
+    def in_use() -> dict[str, Any]:
+        meters = office.get("/operator/meters")["items"]
+        return {x["number"]: x["reading"] for x in meters if not x["removed_on"]}
+
+    assert (in_use().keys(), in_use()["A2"]) == ({"B1", "A2", "A3"}, 200)
+    assert clients["firm"].post("/meter-lookups", {"property": BY_ADDRESS})["number"] == "A3"
+    [job] = office.get("/operator/meter-jobs")["items"]
+    assert "new_meter_number" in job["missing"]
+    assert office.get("/operator/meter-exports")["unexported"] == 0
+    [fitted] = office.get("/operator/meters/B1")["facts"]
+    clients["caseworker"].act(fitted["case_id"], "reopen_notice", reason="Feil måler")
+    assert in_use() == {"A1": 100, "A2": 200, "A3": None}
 
 
 def owner_page(client: Visitor, stored: data.Stored, **answer: str) -> httpx.Response:

@@ -10,12 +10,6 @@ from pydantic import ValidationError
 
 from gateway.platform.addresses.kartverket import MAX_HITS, Kartverket
 from gateway.platform.addresses.models import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
-from gateway.platform.addresses.search_text import (
-    CadastralNumber,
-    StreetAddress,
-    parse,
-    parse_street,
-)
 from gateway.platform.last_known import MAX_WAIT
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
@@ -23,6 +17,13 @@ from gateway.platform.state import gateway_of
 from services.cases.contract.operations.zones import GetServiceArea
 from services.cases.contract.types.zones import ServiceArea
 from services.chassis.norway import Property
+from services.chassis.norway.places import (
+    CadastralNumber,
+    StreetAddress,
+    parse,
+    parse_street,
+    with_flat,
+)
 
 Typed = CadastralNumber | StreetAddress | None
 
@@ -45,7 +46,15 @@ async def find_local(request: Request, caller: Caller, query: AddressQuery) -> A
     exact = [hit for hit in hits if _is_exact(typed, hit)]
     hits = [*exact, *(hit for hit in hits if hit not in exact)]
     is_only = len(exact) == 1 and answer.total <= len(hits)
-    return answer.model_copy(update={"items": hits[:MAX_HITS], "exact": is_only})
+    flat = typed.flat if isinstance(typed, StreetAddress) else ""
+    items = [_in_flat(hit, flat) for hit in hits[:MAX_HITS]]
+    return answer.model_copy(update={"items": items, "exact": is_only})
+
+
+def _in_flat(hit: AddressHit, flat: str) -> AddressHit:
+    """Add the flat that was typed, which the register's address does not have."""
+    address = {"address": with_flat(hit.address, flat)}
+    return hit.model_copy(update={**address, "property": hit.property.model_copy(update=address)})
 
 
 async def _service_area(caller: Caller, places: list[Property]) -> ServiceArea:
@@ -98,5 +107,4 @@ def _is_exact(typed: Typed, hit: AddressHit) -> bool:
         return False
     if isinstance(typed, CadastralNumber):
         return typed.fnr == hit.property.fnr
-    street = hit.address.rpartition(",")[2]  # a farm's name may precede the street
-    return typed.is_same_house(parse_street(street))
+    return typed.is_same_house(parse_street(hit.address))

@@ -68,6 +68,7 @@ async def stage_file(
         layout = layout_of(table, examples, spec, options.mapping)
         columns = match_columns(table.header, spec, options.mapping)
         columns.check()
+        await to_thread.run_sync(columns.check_dates, table.read_again(), "received", "ended")
         upload = hashlib.sha256(content + layout.model_dump_json().encode()).hexdigest()
         batches = _stage(caller, upload, columns, table, [] if dry_run else first)
         staged = [each async for each in batches]

@@ -1,4 +1,4 @@
 """The meter register and the export of swaps.
 
-Imports the `imports` feature.
+Imports the `imports` and `cases` features.
 """

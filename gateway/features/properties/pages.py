@@ -10,19 +10,20 @@ from fastapi import Request, Response
 from gateway.features.addresses.search import find_local
 from gateway.features.properties.overview import KEY_PATTERN, read_property
 from gateway.platform.addresses.models import AddressAnswer, AddressQuery
-from gateway.platform.addresses.search_text import (
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, SignedIn
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import shared_pages
+from services.cases.contract.operations.meters import ListPropertyMeters
+from services.cases.contract.operations.reading import GetCase, ListCases
+from services.cases.contract.operations.zones import GetServiceArea
+from services.chassis.norway import Property
+from services.chassis.norway.places import (
     CadastralNumber,
     StreetAddress,
     parse,
     parse_street,
 )
-from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, SignedIn
-from gateway.ui.page import page, redirect
-from gateway.ui.routes import shared_pages
-from services.cases.contract.operations.reading import GetCase, ListCases
-from services.cases.contract.operations.zones import GetServiceArea
-from services.chassis.norway import Property
 
 router = shared_pages()
 KEY = re.compile(KEY_PATTERN)
@@ -63,7 +64,13 @@ async def show_property(request: Request, caller: SignedIn, key: str) -> Respons
     if not KEY.fullmatch(key):
         raise PageNotFound
     view = await read_property(request, caller, key)
-    return await page(request, caller, "shared/property.html", view=view)
+    meters = []
+    if caller.actor.audience == "operator":
+        plot = view.model_dump(include={"kommunenr", "gnr", "bnr"})
+        meters = (
+            await caller.call(ListPropertyMeters(**plot, addresses=view.addresses[:100]))
+        ).items
+    return await page(request, caller, "shared/property.html", view=view, registered=meters)
 
 
 async def _by_number(caller: Caller, typed: CadastralNumber) -> dict[str, str]:

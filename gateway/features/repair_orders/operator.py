@@ -12,7 +12,6 @@ from pydantic import ValidationError
 from gateway.features.cases.operator.case import show_case
 from gateway.features.owners.sending import claim_message, recipient_in
 from gateway.features.staff_cases.typed_case import read_person, read_typed_case
-from gateway.platform.addresses.search_text import CadastralNumber, parse
 from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import (
     on_refusal,
@@ -33,6 +32,7 @@ from services.cases.contract.types.owners import RepairKind
 from services.chassis import clock
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import Property
+from services.chassis.norway.places import CadastralNumber, parse
 
 router = operator_pages()
 

@@ -9,7 +9,6 @@ from fastapi import Request
 
 from gateway.features.addresses.form_rows import AddressLookup, pick_value
 from gateway.features.drafts.row_buttons import complete_properties, press_row_button
-from gateway.platform.addresses.search_text import CadastralNumber, parse
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
 from gateway.ui.form_fields import read_field, show_field
@@ -22,6 +21,7 @@ from services.cases.contract.operations.zones import GetServiceArea
 from services.cases.contract.types.catalogue import CaseTypeView, FieldView
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import postal_lines
+from services.chassis.norway.places import CadastralNumber, parse
 
 TYPED_IN = frozenset({"text", "long_text", "number", "date", "choice", "choices", "yes_no"})
 """The field types that staff can copy from an application. The rest is in the scan."""

@@ -16,11 +16,11 @@ from anyio import CapacityLimiter, to_thread
 from pydantic import ValidationError
 
 from gateway.platform.addresses.models import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
-from gateway.platform.addresses.search_text import CadastralNumber, StreetAddress, parse
 from services.chassis import clock
 from services.chassis.http_client import pause_after
 from services.chassis.logging import logger
 from services.chassis.norway import Property
+from services.chassis.norway.places import CadastralNumber, StreetAddress, parse
 
 log = logger(__name__)
 MAX_CONCURRENT = 8

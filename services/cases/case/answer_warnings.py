@@ -1,4 +1,4 @@
-"""Warnings about a case's answers: past plans, distant coordinates and those of plugins."""
+"""Warnings about a case's answers: past plans, doubtful places and those of plugins."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from services.cases.case.coordinates import find_distant
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.plugins import PLUGINS
 from services.cases.catalogue.warnings import (
+    flats_in_house,
     passed_dates,
 )
 from services.cases.contract.errors import WarningsUnconfirmed
@@ -20,7 +21,8 @@ def find_all(case: GuardedCase) -> list[AnswerWarning]:
     """Return a draft's warnings. An application after emergency work may have past dates."""
     row, today = case.row, local_day(case.work.now)
     dates = [] if row.origin.is_after_the_work else passed_dates(case.type, row.form, today)
-    return [*(x for plugin in PLUGINS for x in plugin.warnings(case)), *dates, *find_distant(case)]
+    own = [*dates, *flats_in_house(case.type, row.form), *find_distant(case)]
+    return [*(x for plugin in PLUGINS for x in plugin.warnings(case)), *own]
 
 
 def ensure_confirmed(case: GuardedCase, keys: Collection[str]) -> None:

@@ -11,6 +11,7 @@ from services.cases.catalogue.files import HERE, read_mapping
 from services.cases.catalogue.form_check import Values
 from services.cases.contract.types.drafts import CaseRef
 from services.cases.contract.types.forms import AnswerWarning, WarningCode
+from services.chassis.norway.places import parse_street
 
 OLD_METER, NEW_METER = "old_meter_number", "new_meter_number"
 """The fields that hold meter numbers in any case type. Each has an index on the `case` table."""
@@ -47,6 +48,15 @@ def passed_dates(case_type: CaseType, form: Values, today: date) -> list[AnswerW
         and case_type.fields[name].type == "date"
         and value < today.isoformat()
     ]
+
+
+def flats_in_house(case_type: CaseType, form: Values) -> list[AnswerWarning]:
+    """Question a detached house whose address has a flat. H0101 is also a whole house."""
+    if case_type.visible(form).get("building_kind") != "house":
+        return []
+    flats = (parse_street(each.address).flat for each in case_type.properties(form))
+    flat = next((each for each in flats if each not in ("", "H0101")), None)
+    return [warning(case_type, "building_kind", "flat_in_house", flat)] if flat else []
 
 
 def removes_old_meter(shown: Values) -> bool:

@@ -247,3 +247,9 @@ class TooManyMeterLookups(Refusal):
     """The firm has looked up the meters of too many addresses in 24 hours."""
 
     kind = "too_many"
+
+
+class MeterNotFound(Refusal):
+    """The register has no such meter, or no such fact about it."""
+
+    kind = "not_found"

@@ -17,10 +17,10 @@ from services.cases.contract.types.legacy_cases import (
     LegacyProblem,
     LegacyRemark,
 )
-from services.cases.domain.legacy_dates import read_date
 from services.cases.domain.legacy_properties import AmbiguousProperty, split_property
 from services.cases.domain.statuses import ENDED
 from services.chassis.norway import Property, holds_national_id, parse_orgnr
+from services.chassis.tables.dates import is_stand_in, read_date
 from services.chassis.text import clean_line
 
 Cells = Mapping[LegacyColumn, str]
@@ -157,7 +157,7 @@ class _Row:
 
     def day(self, column: LegacyColumn, *, needed: bool = False) -> date | None:
         """Parse a date cell, ignoring the time of day; a future date is an error."""
-        written = self.text(column)
+        written = "" if is_stand_in(self.text(column)) else self.text(column)
         found = read_date(written)
         if found and found > self.today:
             self.fault(column, "date_ahead")

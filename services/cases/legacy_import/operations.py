@@ -32,17 +32,18 @@ from services.cases.contract.types.legacy_cases import (
     UnknownWord,
 )
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.legacy_dates import find_month_first
 from services.cases.legacy_import.store import firms, imports
 from services.cases.store import case_types
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Nothing
 from services.chassis.messages.tables import ColumnSpec
 from services.chassis.tables import NoTable, match_columns
+from services.chassis.tables.dates import find_month_first
 from services.chassis.text import clean_line, clean_text
 from services.chassis.wake import wake
 
 MAX_NUMBER_LENGTH = 60
+_DATES: tuple[LegacyColumn, ...] = ("received", "ended")
 
 
 def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
@@ -56,7 +57,8 @@ def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
     except NoTable as problem:
         raise UnreadableLegacyFile(**problem.facts) from None
     numbered = list(_cells_by_field(request))
-    if found := find_month_first(numbered):
+    dates = ((line, cells.get(name, "")) for line, cells in numbered for name in _DATES)
+    if found := find_month_first(dates):
         raise UnreadableLegacyFile(why="month_first", line=found[0], value=found[1])
     rows: dict[str, dict[str, Any]] = {}
     without_number = []

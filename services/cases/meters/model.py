@@ -3,35 +3,83 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Any
 
-from sqlalchemy import Double, Index
+from sqlalchemy import ARRAY, BigInteger, Double, Identity, Index, Text, text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from services.cases.contract.types.meters import MeterSwapView
+from services.cases.contract.types.meters import MeterFactKind, MeterSwapView, MeterWorkField
 from services.cases.model.base import Base, Json
 
 
-class Meter(Base):
-    """A meter, as imported or as a case reported it."""
+class MeterFact(Base):
+    """An imported row, a correction, or one meter of an accepted swap. It never changes.
 
-    __tablename__ = "meter"
+    It has no `case_id`, because a meter outlives the disposal of its case.
+    """
+
+    __tablename__ = "meter_fact"
     __table_args__ = (
-        Index("ix_meter_plot", "utility", "plot"),
-        Index("ix_meter_address", "utility", "address"),
+        Index("ix_meter_fact_key", "utility", "key"),
+        Index("ix_meter_fact_plot", "utility", "plot", postgresql_where=text("plot <> ''")),
+        Index("ix_meter_fact_street", "utility", "street", postgresql_where=text("plot = ''")),
     )
 
-    utility: Mapped[str] = mapped_column(primary_key=True)
-    key: Mapped[str] = mapped_column(primary_key=True)
+    id: Mapped[int] = mapped_column(BigInteger, Identity(), primary_key=True)
+    utility: Mapped[str]
+    key: Mapped[str]
     number: Mapped[str]
+    kind: Mapped[MeterFactKind] = mapped_column(Text)
     kommunenr: Mapped[str]
     plot: Mapped[str]
-    """`gnr/bnr`. Empty if unknown, like `kommunenr` and `address`."""
+    fnr: Mapped[int]
+    snr: Mapped[int]
     address: Mapped[str]
-    """Normalised by `address_key`."""
+    street: Mapped[str]
+    """The address's `street_key`."""
     reading: Mapped[float | None] = mapped_column(Double)
     read_on: Mapped[date | None]
     removed_on: Mapped[date | None]
+    recorded_on: Mapped[date]
+    case_number: Mapped[str]
+
+
+class MeterFlag(Base):
+    """A meter that is removed or in conflict, derived from its facts for counts and lists."""
+
+    __tablename__ = "meter_flag"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    key: Mapped[str] = mapped_column(primary_key=True)
+    is_removed: Mapped[bool]
+    has_conflict: Mapped[bool]
+
+
+class MeterReadingCheck(Base):
+    """A reading that was compared for a firm with the one that the register then had."""
+
+    __tablename__ = "meter_reading_check"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    firm_id: Mapped[str] = mapped_column(primary_key=True)
+    key: Mapped[str] = mapped_column(primary_key=True)
+    stored: Mapped[float] = mapped_column(Double, primary_key=True)
+    reading: Mapped[float] = mapped_column(Double, primary_key=True)
+
+
+class MeterJob(Base):
+    """A closed case whose meter work was accepted. Reopening the case deletes it."""
+
+    __tablename__ = "meter_job"
+    __table_args__ = (
+        Index("ix_meter_job_waiting", "utility", postgresql_where=text("is_waiting")),
+    )
+
+    case_id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    done_on: Mapped[date | None]
+    missing: Mapped[list[MeterWorkField]] = mapped_column(ARRAY(Text))
+    is_waiting: Mapped[bool]
+    """Whether billing lacks a complete line, and staff have not said that it needs none."""
 
 
 class MeterLookup(Base):
@@ -55,8 +103,6 @@ class MeterSwap(Base):
     position: Mapped[int] = mapped_column(primary_key=True)
     utility: Mapped[str]
     line: Mapped[MeterSwapView] = mapped_column(Json(MeterSwapView))
-    replaced: Mapped[dict[str, Any]]
-    """The register's rows before the swap, by key; null for a meter that it did not have."""
     export: Mapped[int | None]
 
 

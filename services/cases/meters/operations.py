@@ -1,69 +1,137 @@
-"""Operations that import and look up meters, and export their swaps."""
+"""Operations on the meter register, and on the swaps that are exported for billing."""
 
 from __future__ import annotations
 
-from collections import Counter
+from dataclasses import replace
 from datetime import timedelta
 
-from services.cases.contract.errors import CaseNotFound, FirmNotApproved, TooManyMeterLookups
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import (
+    ActionNotOpen,
+    CaseNotFound,
+    FirmNotApproved,
+    MeterNotFound,
+    TooManyMeterLookups,
+)
 from services.cases.contract.operations.meters import (
+    CorrectMeter,
+    DismissMeterJob,
     ExportMeterSwaps,
+    GetMeter,
     GetMeterExport,
     GetMeterOverview,
     ImportMeters,
+    ListMeters,
     ListMeterSwaps,
+    ListPropertyMeters,
+    ListWaitingMeterJobs,
     LookUpMeter,
+    ReportMeterWork,
+    WithdrawMeterFact,
 )
+from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.meters import (
     ImportedMeters,
     MeterAtAddress,
-    MeterOutcome,
+    MeterChoice,
+    MeterHistory,
     MeterOverview,
+    MeterPage,
     MeterSwaps,
-    RefusedMeter,
+    WaitingMeterJobs,
+    meter_key,
 )
-from services.cases.meters import register, store
-from services.cases.meters.model import MeterLookup, MeterSwap
-from services.cases.meters.rules import decimal_marks, place_of, read_meter
+from services.cases.domain.deadlines import local_day
+from services.cases.meters import meter_work, register, store, views
+from services.cases.meters.importing import Import
+from services.cases.meters.model import MeterFact, MeterJob, MeterLookup, MeterSwap
+from services.cases.meters.rows import RowReader
+from services.cases.meters.rules import Place, street_of
 from services.cases.model import Case
-from services.cases.store import identity
+from services.cases.store import identity, zones
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
-from services.chassis.messages import InvalidRequest
+from services.chassis.messages import InvalidRequest, Nothing
+from services.chassis.tables.numbers import decimal_mark
 
 MAX_LOOKUPS, LOOKUP_WINDOW = 100, timedelta(hours=24)
 """Addresses for each firm; a fitter swaps some ten meters a day."""
+MAX_CHOICES = 200
 
 
 def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
+    mark = request.decimal_mark
+    if mark is None:
+        mark = decimal_mark(row.get("reading", "") for row in request.rows.values())
+    batch = Import(work, _reader(work, mark), request.rows)
+    if batch.facts and not request.dry_run:
+        batch.store()
+        work.record(
+            "meters_imported",
+            chain=f"utility:{work.actor.utility}",
+            facts={"count": len(batch.facts)},
+        )
+    return batch.outcome
+
+
+def correct_meter(request: CorrectMeter, work: Work) -> MeterHistory:
+    reader = replace(_reader(work, ","), kind="corrected")
+    batch = Import(work, reader, {1: request.model_dump()})
+    for row in (*batch.outcome.refused, *batch.outcome.ignored):
+        whole = {"field": "gnr"} if row.problems[0].field not in type(request).model_fields else {}
+        raise InvalidRequest(errors=[row.problems[0].model_copy(update=whole)])
+    batch.store()
+    work.record(
+        "meter_corrected", chain=f"utility:{work.actor.utility}", facts={"meter": request.number}
+    )
+    return views.history(work.session, work.actor.utility, request.number)
+
+
+def withdraw_meter_fact(request: WithdrawMeterFact, work: Work) -> Nothing:
     identity.ensure_used(work, "meters")
-    session, utility, rows, refused = work.session, work.actor.utility, [], []
-    marks = decimal_marks(request.rows.values())
-    for line, cells in request.rows.items():
-        try:
-            rows.append(read_meter(cells, marks))
-        except InvalidRequest as problem:
-            refused.append(
-                RefusedMeter(line=line, name=cells.get("number", ""), problems=list(problem.errors))
-            )
+    session, utility, keys = work.session, work.actor.utility, [meter_key(request.number)]
     register.lock(session, utility)
-    known, changed = register.find(session, utility, [x.key for x in rows]), {}
-    counts = Counter[MeterOutcome]({"refused": len(refused)})
-    for row in rows:
-        before = known.get(row.key)
-        known[row.key] = after = before.updated_by(row) if before else row
-        counts["unchanged" if after == before else "changed" if before else "new"] += 1
-        if after != before:
-            changed[row.key] = after
-    if changed and not request.dry_run:
-        register.put(session, utility, changed.values())
-        work.record("meters_imported", chain=f"utility:{utility}", facts={"count": len(changed)})
-    return ImportedMeters(counts=counts, refused=refused)
+    if not register.withdraw(
+        session, utility, keys, MeterFact.id == request.fact_id, MeterFact.case_number == ""
+    ):
+        raise MeterNotFound
+    register.refresh(session, utility, keys)
+    work.record(
+        "meter_fact_withdrawn",
+        chain=f"utility:{work.actor.utility}",
+        facts={"meter": request.number},
+    )
+    return Nothing()
+
+
+def _reader(work: Work, mark: str) -> RowReader:
+    identity.ensure_used(work, "meters")
+    return RowReader(
+        local_day(work.now), zones.list_municipalities(work.session, work.actor.utility), mark
+    )
+
+
+def list_meters(request: ListMeters, work: Work) -> MeterPage:
+    return views.search(work.session, work.actor.utility, request)
+
+
+def list_property_meters(request: ListPropertyMeters, work: Work) -> MeterPage:
+    if not identity.uses(work.session, work.actor.utility, "meters"):
+        return MeterPage(items=[])
+    return views.on_property(work.session, work.actor.utility, request)
+
+
+def get_meter(request: GetMeter, work: Work) -> MeterHistory:
+    return views.history(work.session, work.actor.utility, request.number)
 
 
 def look_up_meter(request: LookUpMeter, work: Work) -> MeterAtAddress:
     identity.ensure_used(work, "meters")
-    actor, place = work.actor, " ".join(place_of(request.property).values())
+    actor, at = work.actor, Place.of(request.property)
+    address = street_of(at.address)  # a building counts once, whatever the flat
+    place = " ".join(
+        (request.property.plot, str(at.fnr), address.street_key, *sorted(address.houses))
+    )
     if not actor.firm_approved:
         raise FirmNotApproved
     register.lock(work.session, actor.firm_id)
@@ -77,8 +145,33 @@ def look_up_meter(request: LookUpMeter, work: Work) -> MeterAtAddress:
     work.record(
         "meter_looked_up", chain=f"firm:{actor.firm_id}", facts={"place": request.property.line}
     )
-    there = register.list_at(work.session, actor.utility, request.property)
-    return MeterAtAddress(number=there[0].number if len(there) == 1 else None)
+    there = register.at_place(register.list_near(work.session, actor.utility, [at]), at)
+    choices = [MeterChoice(number=x.number, flat=street_of(x.place.address).flat) for x in there]
+    if len(choices) == 1 and (address.flat or choices[0].flat in ("", "H0101")):
+        return MeterAtAddress(number=choices[0].number)
+    return MeterAtAddress(number=None, choices=sorted(choices, key=lambda x: x.flat)[:MAX_CHOICES])
+
+
+def report_meter_work(request: ReportMeterWork, work: Work) -> CaseView:
+    case = LockedCase.load(work, request.case_id)
+    if case.by_firm and not work.actor.firm_approved:
+        raise FirmNotApproved
+    meter_work.report(case, request)
+    return case.view()
+
+
+def dismiss_meter_job(request: DismissMeterJob, work: Work) -> CaseView:
+    case = LockedCase.load(work, request.case_id)
+    job = work.session.get(MeterJob, case.row.id)
+    if job is None or not job.is_waiting:
+        raise ActionNotOpen(action="dismiss_meter_job", status=case.row.status, reason="status")
+    job.is_waiting = False
+    case.note("dismiss_meter_job", {}, internal=True)
+    return case.view()
+
+
+def list_waiting_meter_jobs(_request: ListWaitingMeterJobs, work: Work) -> WaitingMeterJobs:
+    return store.list_waiting(work.session, work.actor.utility)
 
 
 def get_meter_overview(_request: GetMeterOverview, work: Work) -> MeterOverview:
@@ -89,7 +182,9 @@ def export_meter_swaps(_request: ExportMeterSwaps, work: Work) -> MeterOverview:
     utility = work.actor.utility
     register.lock(work.session, utility)
     if count := store.add_export(work.session, utility, work.now):
-        work.record("meter_swaps_exported", chain=f"utility:{utility}", facts={"count": count})
+        work.record(
+            "meter_swaps_exported", chain=f"utility:{work.actor.utility}", facts={"count": count}
+        )
     return store.overview(work.session, utility)
 
 

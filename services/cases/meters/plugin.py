@@ -8,7 +8,7 @@ from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Change, Plugin, RuleVerdict
 from services.cases.contract.types.forms import AnswerWarning
-from services.cases.meters import swaps
+from services.cases.meters import meter_work, swaps
 from services.cases.meters.warnings import about_meters
 
 
@@ -16,11 +16,12 @@ class Meters(Plugin):
     """Questions doubtful meter numbers, and records a swap when its case closes."""
 
     def on_transition(self, case: LockedCase, change: Change) -> None:
-        if (change.before == "closed") != (case.row.status == "closed"):
+        if change.before != case.row.status:
             swaps.follow_status(case, change.before)
 
     def view_fields(self, case: GuardedCase) -> dict[str, Any]:
-        return {"meter_warnings": [] if case.by_firm else about_meters(case)}
+        warnings = [] if case.by_firm else about_meters(case)
+        return {"meter_warnings": warnings, "meter_work": meter_work.view(case)}
 
     def warnings(self, case: GuardedCase) -> list[AnswerWarning]:
         return about_meters(case)

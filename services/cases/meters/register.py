@@ -1,22 +1,50 @@
-"""Queries for the meter register."""
+"""Queries for the meter register. A meter is derived from its facts when it is read."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any
 
-from sqlalchemy import ColumnElement, delete, func, select, text
+from sqlalchemy import (
+    ARRAY,
+    ColumnElement,
+    Select,
+    Text,
+    any_,
+    delete,
+    func,
+    insert,
+    literal,
+    literal_column,
+    or_,
+    select,
+    text,
+)
 from sqlalchemy.orm import Session
 
-from services.cases.meters.model import Meter
-from services.cases.meters.rules import MeterRow, place_of
-from services.chassis.norway import Property
+from services.cases.meters.model import MeterFact, MeterFlag
+from services.cases.meters.rules import Fact, Meter, Place, derive, street_of
 
-_PUT = text("""
-INSERT INTO meter SELECT * FROM json_populate_recordset(NULL::meter, :rows)
-ON CONFLICT (utility, key) DO UPDATE SET number = excluded.number, kommunenr = excluded.kommunenr,
-    plot = excluded.plot, address = excluded.address, reading = excluded.reading,
-    read_on = excluded.read_on, removed_on = excluded.removed_on
+_STORED = (
+    "key",
+    "number",
+    "kind",
+    *Place._fields,
+    "reading",
+    "read_on",
+    "removed_on",
+    "recorded_on",
+)
+_COLUMNS = [MeterFact.__table__.c[name] for name in _STORED]
+_ADD = text("""
+INSERT INTO meter_fact (utility, case_number, key, number, kind, kommunenr, plot, fnr, snr, address,
+    reading, read_on, removed_on, recorded_on, street)
+SELECT :utility, :case_number, f->>0, f->>1, f->>2, f#>>'{3,0}', f#>>'{3,1}', (f#>>'{3,2}')::int,
+    (f#>>'{3,3}')::int, f#>>'{3,4}', (f->>4)::float, (f->>5)::date, (f->>6)::date, (f->>7)::date,
+    f->>8
+FROM jsonb_array_elements(:facts) WITH ORDINALITY AS facts (f, position) ORDER BY position
 """)
 
 
@@ -25,29 +53,91 @@ def lock(session: Session, subject: str) -> None:
     session.execute(select(func.pg_advisory_xact_lock(func.hashtext(f"meters:{subject}"))))
 
 
-def find(session: Session, utility: str, keys: Collection[str]) -> dict[str, MeterRow]:
-    return {each.key: each for each in _rows(session, utility, Meter.key.in_(keys))}
+def facts_of(session: Session, utility: str, keys: Collection[str]) -> dict[str, list[Fact]]:
+    """Return the facts of each known meter, in the order of their recording."""
+    return _facts(session, utility, _is_among(MeterFact.key, keys))
 
 
-def list_at(session: Session, utility: str, place: Property) -> list[MeterRow]:
-    """Return the meters in use at an address."""
-    at = place_of(place)
-    near = Meter.plot == at["plot"]
-    if at["address"]:
-        near |= Meter.address == at["address"]
-    return [x for x in _rows(session, utility, near) if x.is_at(**at) and not x.removed_on]
+def list_near(
+    session: Session, utility: str, places: Sequence[Place], keys: Collection[str] = ()
+) -> list[Meter]:
+    """Return the meters in use that have been on these plots or streets, or have these keys."""
+    streets = {street_of(each.address).street_key for each in places}
+    near = select(MeterFact.key).where(
+        MeterFact.utility == utility,
+        or_(
+            (MeterFact.plot != literal_column("''"))
+            & _is_among(MeterFact.plot, [each.plot for each in places]),
+            (MeterFact.plot == literal_column("''")) & _is_among(MeterFact.street, streets),
+            _is_among(MeterFact.key, keys),
+        ),
+    )
+    return [each for each in list_meters(session, utility, near) if not each.removed_on]
 
 
-def put(session: Session, utility: str, meters: Iterable[MeterRow]) -> None:
-    """Add or replace meters, whose keys must differ."""
-    rows = [{"utility": utility, **each.model_dump(mode="json")} for each in meters]
-    session.execute(_PUT, {"rows": json.dumps(rows)})
+def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
+    """Return the meters that may be a place's. A flat's own meter excludes the building's."""
+    there = [each for each in meters if each.place.may_be(place)]
+    own = [x for x in there if street_of(x.place.address).flat and street_of(place.address).flat]
+    return own or there
 
 
-def remove(session: Session, utility: str, keys: Collection[str]) -> None:
-    session.execute(delete(Meter).where(Meter.utility == utility, Meter.key.in_(keys)))
+def list_meters(session: Session, utility: str, keys: Select[str]) -> list[Meter]:
+    which = MeterFact.key == any_(func.array(keys.correlate(None).scalar_subquery()))
+    return [derive(facts) for facts in _facts(session, utility, which).values()]
 
 
-def _rows(session: Session, utility: str, which: ColumnElement[bool]) -> list[MeterRow]:
-    found = session.execute(select(Meter.__table__).where(Meter.utility == utility, which))
-    return [MeterRow.model_validate(each) for each in found]
+def add(session: Session, utility: str, facts: Sequence[Fact], case_number: str = "") -> None:
+    rows = [(*each, street_of(each.place.address).street_key) for each in facts]
+    values = {
+        "utility": utility,
+        "case_number": case_number,
+        "facts": json.dumps(rows, default=str),
+    }
+    session.execute(_ADD, values)
+
+
+def withdraw(session: Session, utility: str, keys: Collection[str], *which: Any) -> int:
+    """Delete some facts of these meters, and return their number. Call `refresh` afterwards."""
+    own = MeterFact.utility == utility, _is_among(MeterFact.key, keys)
+    return len(session.scalars(delete(MeterFact).where(*own, *which).returning(MeterFact.id)).all())
+
+
+def refresh(session: Session, utility: str, keys: Collection[str]) -> None:
+    """Bring the flags of these meters up to date with their facts."""
+    meters = [derive(facts) for facts in facts_of(session, utility, keys).values()]
+    set_flags(session, utility, meters, also_clear=keys)
+
+
+def set_flags(
+    session: Session, utility: str, meters: Sequence[Meter], also_clear: Collection[str] = ()
+) -> None:
+    if keys := {*also_clear, *(each.key for each in meters)}:
+        session.execute(
+            delete(MeterFlag).where(MeterFlag.utility == utility, _is_among(MeterFlag.key, keys))
+        )
+    flags = [
+        {
+            "utility": utility,
+            "key": x.key,
+            "is_removed": bool(x.removed_on),
+            "has_conflict": x.has_conflict,
+        }
+        for x in meters
+        if x.removed_on or x.has_conflict
+    ]
+    if flags:
+        session.execute(insert(MeterFlag), flags)
+
+
+def _facts(session: Session, utility: str, which: ColumnElement[bool]) -> dict[str, list[Fact]]:
+    rows = select(*_COLUMNS).where(MeterFact.utility == utility, which)
+    facts = defaultdict[str, list[Fact]](list)
+    for key, number, kind, *rest in session.execute(rows.order_by(MeterFact.key, MeterFact.id)):
+        facts[key].append(Fact(key, number, kind, Place._make(rest[:5]), *rest[5:]))
+    return facts
+
+
+def _is_among(column: Any, values: Collection[str]) -> ColumnElement[bool]:
+    among: ColumnElement[bool] = column == any_(literal(list(values), ARRAY(Text)))
+    return among

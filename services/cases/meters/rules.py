@@ -1,148 +1,174 @@
-"""Normalisation of meter numbers and addresses, and validation of imported rows."""
+"""A meter's state, as it follows from dated facts in whatever order they were recorded."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import NoReturn
+from functools import lru_cache
+from itertools import groupby
+from typing import NamedTuple
 
-from pydantic import BaseModel, ConfigDict
+from services.cases.contract.types.meters import MeterFactKind
+from services.chassis.norway import Property
+from services.chassis.norway.places import StreetAddress, parse_street
 
-from services.cases.domain.legacy_dates import read_date
-from services.cases.domain.legacy_properties import split_property
-from services.chassis.messages import FieldError, InvalidRequest
-from services.chassis.norway import Property, parse_number
-from services.chassis.norway.streets import street_stem
-from services.chassis.text import clean_line
-
-_WORDS = re.compile(r"\d+|[^\W\d_]+")
-_ROUNDED = re.compile(r"\d[.,]\d+E\+?\d+", re.IGNORECASE)
-"""A long number that a spreadsheet has turned into scientific notation."""
-_DECIMAL, _AMBIGUOUS = re.compile(r"\d{1,12}([.,])\d{1,20}"), re.compile(r"[1-9]\d{0,2}([.,])\d{3}")
-MAX_NUMBER, MAX_READING = 40, 10**9
+street_of = lru_cache(maxsize=4096)(parse_street)
 
 
-class MeterRow(BaseModel):
-    """The columns of `Meter`, apart from the utility."""
+class Place(NamedTuple):
+    """Where a meter is. What is unknown is empty or 0."""
 
-    model_config = ConfigDict(frozen=True, from_attributes=True)
+    kommunenr: str
+    plot: str
+    fnr: int
+    snr: int
+    address: str
+
+    @classmethod
+    def of(cls, place: Property) -> Place:
+        return cls(place.kommunenr, f"{place.gnr}/{place.bnr}", place.fnr, place.snr, place.address)
+
+    def may_be(self, other: Place) -> bool:
+        """Return whether the house or the plot is the same, and nothing known differs."""
+        if any(own and its and own != its for own, its in zip(self[:4], other[:4], strict=True)):
+            return False
+        own, its = street_of(self.address), street_of(other.address)
+        is_same_plot = bool(self.plot and other.plot)
+        if own.is_other_flat(its):
+            return False
+        if own.houses and its.houses:
+            return own.shares_house(its) or (is_same_plot and _is_abbreviated(own, its))
+        return is_same_plot and self.fnr == other.fnr
+
+    def completed_by(self, other: Place) -> Place:
+        return Place._make(own or its for own, its in zip(self, other, strict=True))
+
+
+def _is_abbreviated(one: StreetAddress, other: StreetAddress) -> bool:
+    """Return whether both name one house, like `Chr. Krohgs vei 5` and `Christian Krohgs vei 5`."""
+    words = zip(one.street, other.street, strict=False)
+    is_street = all(own.startswith(its) or its.startswith(own) for own, its in words)
+    return is_street and len(one.street) == len(other.street) and bool(one.houses & other.houses)
+
+
+class Fact(NamedTuple):
+    """What one source says about a meter. A fitting or removal has its day as `read_on`."""
 
     key: str
     number: str
-    kommunenr: str
-    plot: str
-    address: str
+    kind: MeterFactKind
+    place: Place
     reading: float | None
     read_on: date | None
-    removed_on: date | None = None
+    removed_on: date | None
+    recorded_on: date
 
-    def is_at(self, kommunenr: str, plot: str, address: str) -> bool:
-        """Return whether the plot or the address is the same, and nothing known differs."""
-        pairs = (self.plot, plot), (self.address, address), (self.kommunenr, kommunenr)
-        is_known = any(own and other for own, other in pairs[:2])
-        return is_known and all(own == other for own, other in pairs if own and other)
+    @property
+    def day(self) -> date | None:
+        return self.removed_on or self.read_on
 
-    def updated_by(self, new: MeterRow) -> MeterRow:
-        """Apply an imported row. A stale file neither lowers a reading nor undoes a removal."""
-        if self.read_on and new.read_on and new.read_on < self.read_on:
-            return self.model_copy(update={"removed_on": self.removed_on or new.removed_on})
-        is_read_since = self.removed_on and new.read_on and new.read_on > self.removed_on
-        if is_read_since or not self.is_at(new.kommunenr, new.plot, new.address):
-            return new
-        given = {name: value for name, value in new if value not in (None, "")}
-        return self.model_copy(update=given)
+    @property
+    def is_from_case(self) -> bool:
+        return self.kind in ("fitted", "removed")
 
 
-def meter_key(number: str) -> str:
-    """Return a number without separators and leading zeros, like the SQL function of this name."""
-    return (
-        re.sub("[^0-9A-Za-z]", "", number).upper().lstrip("0") if re.search("[1-9]", number) else ""
+class Meter(NamedTuple):
+    """A meter's state."""
+
+    key: str
+    number: str
+    place: Place
+    removed_on: date | None
+    has_conflict: bool = False
+    reading: float | None = None
+    read_on: date | None = None
+
+
+def derive(facts: Sequence[Fact]) -> Meter:
+    """Return the state of one meter from its facts, which are in the order of their recording.
+
+    That order only decides between imported rows that their dates do not tell apart.
+    """
+    meter, counted = None, []
+    for _day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
+        for fact in _in_order([each[-1] for each in of_day], meter):
+            meter = _after(meter, fact)
+            if not (fact.is_from_case and not meter.place.may_be(fact.place)):
+                counted.append(fact)
+    assert meter is not None  # noqa: S101 - a meter has at least one fact
+    reading, read_on = _last_reading(counted, facts)
+    return meter._replace(reading=reading, read_on=read_on)
+
+
+def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, bool, object, Fact]]:
+    """Yield sort keys. A row without a date amends the earlier rows, but no later swap."""
+    latest = date.min
+    for position, fact in enumerate(facts):
+        if fact.is_from_case:
+            yield fact.day or date.min, False, repr(fact[:-1]), fact
+        else:
+            latest = max(latest, fact.day or latest)
+            yield fact.day or latest, True, position, fact
+
+
+def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:
+    """Put first the removal of a meter that was in use there when the day began."""
+    in_use = meter.place if meter and not meter.removed_on else None
+    return sorted(
+        of_day, key=lambda x: not (x.kind == "removed" and in_use and in_use.may_be(x.place))
     )
 
 
-def address_key(address: str) -> str:
-    """Return the street and house in one spelling, without any postcode or town."""
-    street = re.split(r",|(?<=\d) \d{4} \w\w|(?<=\d\w) \d{4} \w\w", address.casefold())[0]
-    words = _WORDS.findall(street)
-    return "".join(word if len(word) == 1 else street_stem(word) for word in words)
-
-
-def place_of(place: Property) -> dict[str, str]:
-    """Return a property as the register's `kommunenr`, `plot` and `address`."""
-    plot = f"{place.gnr}/{place.bnr}"
-    return {"kommunenr": place.kommunenr, "plot": plot, "address": address_key(place.address)}
-
-
-def decimal_marks(rows: Iterable[Mapping[str, str]]) -> set[str]:
-    """Return the characters that some reading clearly uses as its decimal mark."""
-    readings = (_without_unit(row.get("reading", "")) for row in rows)
-    return {
-        found[1]
-        for x in readings
-        if (found := _DECIMAL.fullmatch(x)) and not _AMBIGUOUS.fullmatch(x)
-    }
-
-
-def read_meter(row: Mapping[str, str], marks: Collection[str] = ()) -> MeterRow:
-    """Parse a row of an import file. Raises InvalidRequest with the first faulty cell."""
-    cells = {name: re.sub(r"^(\d{1,40})[.,]00?$", r"\1", cell) for name, cell in row.items()}
-    number = clean_line(cells.get("number", "")).lstrip("'")
-    if _ROUNDED.fullmatch(number):
-        _refuse("number", "meter_number_rounded")
-    if not meter_key(number) or len(number) > MAX_NUMBER:
-        _refuse("number", "meter_number_invalid")
-    address = address_key(" ".join(cells.get(part, "") for part in ("address", "house", "letter")))
-    kommunenr, plot = _plot(cells)
-    if not (plot or address):
-        _refuse("address", "meter_place_missing")
-    return MeterRow(
-        key=meter_key(number),
-        number=number,
-        kommunenr=kommunenr,
-        plot=plot,
-        address=address,
-        reading=_reading(cells["reading"], marks) if "reading" in cells else None,
-        read_on=_day(cells, "read_on"),
-        removed_on=_day(cells, "removed_on"),
-    )
-
-
-def _plot(cells: Mapping[str, str]) -> tuple[str, str]:
-    parts = dict(cells)
-    if "gnr" in cells and "bnr" not in cells:
-        parts |= split_property(cells["gnr"], cells.get("kommunenr", ""))
-    gnr, bnr, kommunenr = (parts.get(name, "") for name in ("gnr", "bnr", "kommunenr"))
-    if (gnr or bnr) and not (gnr.isdecimal() and bnr.isdecimal()):
-        _refuse("gnr", "meter_place_missing")
-    if kommunenr and not kommunenr.isdecimal():
-        _refuse("kommunenr", "number_invalid")
-    return kommunenr and kommunenr.zfill(4), f"{int(gnr)}/{int(bnr)}" if int(gnr or 0) else ""
-
-
-def _without_unit(reading: str) -> str:
-    return re.sub(r"\s|m[3³]$", "", reading)
-
-
-def _reading(written: str, marks: Collection[str]) -> float:
-    """Parse cubic metres. `12,345` may be litres or thousands, so the other rows must decide."""
-    digits = _without_unit(written)
-    if (found := _AMBIGUOUS.fullmatch(digits)) and found[1] not in marks:
-        _refuse("reading", "number_ambiguous")
-    try:
-        value = float(
-            digits.replace(",", ".") if _DECIMAL.fullmatch(digits) else parse_number(digits)
+def _after(meter: Meter | None, fact: Fact) -> Meter:
+    stated = Meter(fact.key, fact.number, fact.place, fact.removed_on)
+    if meter is None:
+        return stated
+    is_here = meter.place.may_be(fact.place)
+    if not fact.is_from_case:
+        is_read_since = meter.removed_on and fact.read_on and fact.read_on > meter.removed_on
+        return stated._replace(
+            place=fact.place.completed_by(meter.place) if is_here else fact.place,
+            removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,
         )
-    except ValueError:
-        _refuse("reading", "number_invalid")
-    return value if 0 <= value < MAX_READING else _refuse("reading", "number_invalid")
+    if meter.removed_on:
+        return meter if fact.removed_on else stated
+    if not is_here:  # a mistyped number must not remove or move the neighbour's meter
+        return meter._replace(has_conflict=True)
+    return meter._replace(place=meter.place.completed_by(fact.place), removed_on=fact.removed_on)
 
 
-def _day(cells: Mapping[str, str], field: str) -> date | None:
-    return (
-        read_date(cells[field]) or _refuse(field, "meter_date_invalid") if field in cells else None
-    )
+def _last_reading(
+    counted: list[Fact], recorded: Sequence[Fact]
+) -> tuple[float | None, date | None]:
+    """A reading without a date replaces a dated one only if it came later and is higher."""
+    dated = [
+        (x.read_on, n, x.reading)
+        for n, x in enumerate(counted)
+        if x.read_on and x.reading is not None
+    ]
+    undated = [
+        (x.recorded_on, x.reading) for x in recorded if not x.read_on and x.reading is not None
+    ]
+    if not dated:
+        return undated[-1][1] if undated else None, None
+    read_on, _, reading = max(dated)
+    if undated and undated[-1][0] >= read_on and undated[-1][1] > reading:
+        return undated[-1][1], None
+    return reading, read_on
 
 
-def _refuse(field: str, code: str) -> NoReturn:
-    raise InvalidRequest(errors=[FieldError(field=field, code=code)])
+def why_ignored(row: Fact, meter: Meter) -> tuple[str, str] | None:
+    """Return the field and the code of the reason why a meter is not as an imported row says."""
+    if bool(row.removed_on) != bool(meter.removed_on):
+        return "removed_on", "meter_was_removed" if meter.removed_on else "meter_used_later"
+    if not (row.place == meter.place or meter.place.may_be(row.place)):
+        return "address", "meter_moved_later"
+    if row.reading not in (None, meter.reading):
+        return "reading", "meter_read_later" if row.read_on else "meter_reading_undated"
+    return None
+
+
+def highest_plausible(meter: Meter, today: date) -> float:
+    """Return the most that a meter should show: far above a home's use, and far below litres."""
+    years = (today - meter.read_on).days / 365 if meter.read_on else 5
+    return 2 * (meter.reading or 0) + 500 * (years + 1)

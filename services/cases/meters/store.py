@@ -1,4 +1,4 @@
-"""Queries for look-ups and exports. Writers hold the lock of `meter_register`."""
+"""Queries for look-ups, checked readings and exports. Writers hold the lock of `register`."""
 
 from __future__ import annotations
 
@@ -8,11 +8,30 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, delete, func, select, tuple_, update
 from sqlalchemy.orm import Session
 
-from services.cases.contract.types.meters import MeterExport, MeterOverview, MeterSwaps
-from services.cases.meters.model import Meter, MeterLookup, MeterSwap, MeterSwapExport
+from services.cases.contract.types.meters import (
+    MeterExport,
+    MeterOverview,
+    MeterSwaps,
+    WaitingMeterJob,
+    WaitingMeterJobs,
+)
+from services.cases.meters import register
+from services.cases.meters.model import (
+    MeterFact,
+    MeterFlag,
+    MeterJob,
+    MeterLookup,
+    MeterReadingCheck,
+    MeterSwap,
+    MeterSwapExport,
+)
+from services.cases.model import Case
+from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 
-MAX_EXPORTED, MAX_LISTED = 5000, 50
+MAX_EXPORTED, MAX_LISTED, MAX_WAITING = 5000, 50, 500
+MAX_CHECKS = 3
+"""Different readings that a firm can compare with one stored reading. Bisection needs some 17."""
 _IN_ORDER = MeterSwap.case_id, MeterSwap.position
 
 
@@ -21,6 +40,35 @@ def list_lookups(work: Work, since: datetime) -> Sequence[str]:
     own = MeterLookup.utility == work.actor.utility, MeterLookup.firm_id == work.actor.firm_id
     work.session.execute(delete(MeterLookup).where(*own, MeterLookup.at <= since))
     return work.session.scalars(select(MeterLookup.place).where(*own)).all()
+
+
+def may_compare(work: Work, key: str, stored: float, reading: float) -> bool:
+    """Count a firm's comparison with a stored reading, and return whether it is within the limit.
+
+    The count has its own transaction, because a check is a query and a refusal rolls back.
+    """
+    actor = work.actor
+    meter = {"utility": actor.utility, "firm_id": actor.firm_id, "key": key, "stored": stored}
+    tried = select(MeterReadingCheck.reading).filter_by(**meter)
+    if reading in work.session.scalars(tried).all():
+        return True
+    with begin(actor, trace=work.trace) as own:
+        register.lock(own.session, f"checks:{actor.firm_id}")
+        readings = {reading, *own.session.scalars(tried)}
+        if len(readings) <= MAX_CHECKS:
+            own.session.merge(MeterReadingCheck(**meter, reading=reading))
+    return len(readings) <= MAX_CHECKS
+
+
+def list_waiting(session: Session, utility: str) -> WaitingMeterJobs:
+    rows = session.execute(
+        select(MeterJob.case_id, Case.number, Case.place, MeterJob.missing)
+        .join(Case, Case.id == MeterJob.case_id)
+        .where(MeterJob.utility == utility, MeterJob.is_waiting)
+        .order_by(Case.number)
+        .limit(MAX_WAITING)
+    )
+    return WaitingMeterJobs(items=[WaitingMeterJob(**each) for each in rows.mappings()])
 
 
 def add_export(session: Session, utility: str, now: datetime) -> int:
@@ -42,11 +90,14 @@ def list_swaps(work: Work, which: ColumnElement[bool]) -> MeterSwaps:
 
 def overview(session: Session, utility: str) -> MeterOverview:
     count = select(func.count())
-    meters = count.select_from(Meter).filter_by(utility=utility, removed_on=None)
+    known = count.select_from(
+        select(MeterFact.key).filter_by(utility=utility).distinct().subquery()
+    )
+    removed = count.select_from(MeterFlag).filter_by(utility=utility, is_removed=True)
     unexported = count.select_from(MeterSwap).filter_by(utility=utility, export=None)
     exports = select(MeterSwapExport).filter_by(utility=utility).limit(MAX_LISTED)
     return MeterOverview(
-        meters=session.scalar(meters) or 0,
+        meters=session.scalar(select(known.scalar_subquery() - removed.scalar_subquery())) or 0,
         unexported=session.scalar(unexported) or 0,
         exports=[
             MeterExport(number=each.number, at=each.at, swaps=each.swaps)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.form_check import Values
 from services.cases.catalogue.warnings import (
@@ -11,50 +13,92 @@ from services.cases.catalogue.warnings import (
     warning,
 )
 from services.cases.contract.types.forms import AnswerWarning, WarningCode
+from services.cases.contract.types.meters import meter_key
+from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.meters import register, reports
-from services.cases.meters.rules import meter_key
+from services.cases.meters import register, reports, store
+from services.cases.meters.rules import Meter, Place, highest_plausible
 from services.cases.meters.swaps import reading_of
 from services.cases.store import cases, identity
 
+MOST_ON_DIAL = 99_999
+"""A meter up to DN 25 has five digits for cubic metres; the red ones after them are litres."""
+MOST_WHEN_NEW = 100
+_SMALL_SIZES = (None, "dn20", "dn25")
+
 
 def about_meters(case: GuardedCase) -> list[AnswerWarning]:
-    """Return warnings for meter numbers that an earlier case reported, or that are equal.
-
-    Removing a meter that was last reported as fitted is normal, and gives no warning.
-    """
+    """Return every doubt about the meters at once, with at most one for each field."""
     if case.row.form.keys().isdisjoint((OLD_METER, NEW_METER)):
         return []
-    session, shown = case.work.session, case.type.visible(case.row.form)
+    shown = case.type.visible(case.row.form)
+    found: dict[str, AnswerWarning] = {}
+    for each in (
+        *_against_cases(case, shown),
+        *_against_register(case, shown),
+        *_readings(case, shown),
+    ):
+        found.setdefault(each.field, each)
+    return list(found.values())
+
+
+def _against_cases(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
+    """Question numbers that an earlier case reported. Removing a fitted meter is normal."""
+    session = case.work.session
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
-    found = []
     if old and removes_old_meter(shown):
         report = reports.find_last_report(session, case.row, old)
         if report and not report.fitted:
-            found.append(_already_reported(case, OLD_METER, old, report))
-    if old and not found and case.row.status in {"draft", *BEING_HANDLED}:
-        found += _against_register(case, shown, old)
+            yield _already_reported(case, OLD_METER, old, report)
     if meter_key(old) and meter_key(old) == meter_key(new):
-        found.append(warning(case.type, NEW_METER, "meter_same", new))
+        yield warning(case.type, NEW_METER, "meter_same", new)
     elif new and (report := reports.find_last_report(session, case.row, new)):
-        found.append(_already_reported(case, NEW_METER, new, report))
-    return found
+        yield _already_reported(case, NEW_METER, new, report)
 
 
-def _against_register(case: GuardedCase, shown: Values, number: str) -> list[AnswerWarning]:
-    """Question the old meter's number or reading, without revealing the register's."""
+def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
+    """Question the numbers and the old reading, without revealing the register's."""
     session, utility = case.work.session, case.row.utility
-    places = case.type.properties(shown)
-    there = {x.key: x for place in places for x in register.list_at(session, utility, place)}
     may_know = not case.by_firm or case.actor.firm_approved
-    if not (there and may_know and identity.uses(session, utility, "meters")):
-        return []
-    meter, reading = there.get(meter_key(number)), reading_of(shown, "old")
-    if meter is None:
-        return [warning(case.type, OLD_METER, "meter_unknown", number)]
-    if reading is not None and reading < int(meter.reading or 0):  # fitters omit the litres
-        return [warning(case.type, "old_meter_reading", "reading_too_low", f"{reading:.10g}")]
-    return []
+    if not (may_know and case.row.status in {"draft", *BEING_HANDLED}):
+        return
+    old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
+    places = [Place.of(each) for each in case.type.properties(shown)]
+    near = {
+        x.key: x
+        for x in register.list_near(session, utility, places, [meter_key(old), meter_key(new)])
+    }
+    if not (near and places and identity.uses(session, utility, "meters")):
+        return
+    there = {x.key: x for x in near.values() if any(map(x.place.may_be, places))}
+    if meter_key(new) in near:
+        yield warning(case.type, NEW_METER, "meter_in_use", new)
+    if old and meter_key(old) not in there and (there or meter_key(old) in near):
+        yield warning(case.type, OLD_METER, "meter_unknown", old)
+    only = next(iter(there.values())) if len(there) == 1 else None  # the number may be mistyped
+    meter, reading = there.get(meter_key(old), only), reading_of(shown, "old")
+    if meter and reading is not None and (code := _compared(case, meter, reading)):
+        yield warning(case.type, "old_meter_reading", code, f"{reading:.10g}")
+
+
+def _compared(case: GuardedCase, meter: Meter, reading: float) -> WarningCode | None:
+    if meter.reading is None:
+        return None
+    if case.by_firm and not store.may_compare(case.work, meter.key, meter.reading, reading):
+        return "reading_unchecked"
+    if reading < int(meter.reading):  # fitters omit the litres
+        return "reading_too_low"
+    return (
+        "reading_too_high" if reading > highest_plausible(meter, local_day(case.work.now)) else None
+    )
+
+
+def _readings(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
+    old, new = reading_of(shown, "old") or 0, reading_of(shown, "new") or 0
+    if old > MOST_ON_DIAL and shown.get("meter_size") in _SMALL_SIZES:
+        yield warning(case.type, "old_meter_reading", "reading_too_high", f"{old:.10g}")
+    if new > MOST_WHEN_NEW and NEW_METER in shown:
+        yield warning(case.type, "new_meter_reading", "reading_not_new", f"{new:.10g}")
 
 
 def _already_reported(

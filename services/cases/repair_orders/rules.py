@@ -9,8 +9,8 @@ from pydantic import BaseModel, ConfigDict
 
 from services.cases.contract.types.enums import RepairStage, Status
 from services.cases.contract.types.owners import AppealBody
-from services.cases.meters.rules import address_key
 from services.chassis.norway import Property
+from services.chassis.norway.places import CadastralNumber, parse, parse_street
 
 
 class Terms(BaseModel):
@@ -52,7 +52,7 @@ def is_same_place(ordered: Sequence[Property], reported: Sequence[Property]) -> 
         one.plot == other.plot
         and _agree(one.fnr, other.fnr)
         and _agree(one.snr, other.snr)
-        and _agree(address_key(one.address), address_key(other.address))
+        and _may_be_same(one.address, other.address)
         for one in ordered
         for other in reported
     )
@@ -60,9 +60,17 @@ def is_same_place(ordered: Sequence[Property], reported: Sequence[Property]) -> 
 
 def is_named(place: Property, typed: str) -> bool:
     """Return whether a typed street address or cadastral number is this property's."""
-    plot, number = f"{place.gnr}/{place.bnr}", "".join(typed.split()).rpartition("-")[2]
-    is_plot = number == plot or number.startswith(f"{plot}/")
-    return is_plot or bool(place.address and address_key(typed) == address_key(place.address))
+    named = parse(typed)
+    if isinstance(named, CadastralNumber):
+        return (named.gnr, named.bnr) == (place.gnr, place.bnr)
+    return bool(named and place.address) and _may_be_same(typed, place.address)
+
+
+def _may_be_same(address: str, other_address: str) -> bool:
+    one, other = parse_street(address), parse_street(other_address)
+    has_houses = one.houses or other.houses
+    is_same = one.shares_house(other) if has_houses else one.street == other.street
+    return not (address and other_address) or (is_same and not one.is_other_flat(other))
 
 
 def _agree(one: object, other: object) -> bool:

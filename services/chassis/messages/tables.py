@@ -10,6 +10,8 @@ from services.chassis.messages.texts import OneLine
 from services.chassis.messages.wire import Message
 
 TableEncoding = Literal["utf-8", "utf-16", "cp1252", "cp850", "mac_roman"]
+DecimalMark = Literal["", ".", ","]
+"""Empty if a file does not show which it uses."""
 ColumnMapping = Annotated[
     dict[Annotated[str, Field(max_length=40), OneLine], Annotated[int, Field(ge=0)]],
     Field(max_length=50),

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from services.chassis.messages.tables import ColumnSpec
+from services.chassis.tables.dates import find_month_first, read_date
 from services.chassis.tables.errors import NoTable
 
+_PERIOD = re.compile(r"\d[\d./-]*\d")
 _FOLD = str.maketrans({"ø": "o", "å": "a", "æ": "ae"})
 
 
@@ -34,6 +38,15 @@ class Columns:
             raise NoTable("columns", missing=self.missing)
         if self.ambiguous:
             raise NoTable("ambiguous", fields=self.ambiguous)
+
+    def check_dates(self, rows: Iterable[tuple[int, Sequence[str]]], *fields: str) -> None:
+        """Raise NoTable if the file's dates in these fields have the month first."""
+        columns = [
+            x[field] - 1 for x in (self.mapping, self.fallbacks) for field in fields if field in x
+        ]
+        dates = ((line, row[at]) for line, row in rows for at in columns if at < len(row))
+        if columns and (found := find_month_first(dates)):
+            raise NoTable("month_first", line=found[0], value=found[1])
 
     def values(self, row: Sequence[str]) -> dict[str, str]:
         """Return the row's non-empty cells by field."""
@@ -64,22 +77,37 @@ def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, 
                 ambiguous.append(field)
         if number:
             mapping[field] = number
-        if number and ranked and field in spec.with_fallback:
+        is_series = number and ranked and _is_earlier(header[ranked[0][-1] - 1], header[number - 1])
+        if is_series or (number and ranked and field in spec.with_fallback):
             fallbacks[field] = ranked[0][-1]
     missing = [field for field in spec.required if field not in mapping]
     return Columns(mapping, fallbacks, missing, ambiguous, invalid)
 
 
-def _candidates(header: Sequence[str], words: Sequence[str]) -> list[tuple[int, str, int]]:
-    """Return (header rank, digits in the header, column number) for each matching column, sorted.
+def _candidates(header: Sequence[str], words: Sequence[str]) -> list[tuple[int, int, str, int]]:
+    """Return (header rank, age, digits in the header, column number) for each match, sorted.
 
-    The digits make "Telefon 1" precede "Telefon 2".
+    The age makes "Stand 2026" precede "Stand 2025", and the digits "Telefon 1" precede "Telefon 2".
     """
     return sorted(
-        (words.index(word), "".join(filter(str.isdigit, cell)), number)
+        (words.index(word), _age(cell), "".join(filter(str.isdigit, cell)), number)
         for number, cell in enumerate(header, start=1)
         if (word := folded(cell)) in words
     )
+
+
+def _age(header: str) -> int:
+    """Return the days from the date or year in a header to the end of time; 0 if it has none."""
+    period = _PERIOD.search(header)
+    if period is None:
+        return 0
+    year = re.findall(r"\d+", period[0])[-1]
+    day = read_date(period[0]) or read_date(f"31.12.{year}")
+    return (date.max - day).days if day else 0
+
+
+def _is_earlier(header: str, than: str) -> bool:
+    return folded(header) == folded(than) and _age(header) > _age(than) > 0
 
 
 def word_of(words: Mapping[str, Sequence[str]], written: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import chain, islice
 
@@ -12,6 +12,7 @@ from services.chassis.tables.columns import folded
 from services.chassis.tables.delimited import SEPARATORS, csv_rows, declared_separator
 from services.chassis.tables.encoding import decode
 from services.chassis.tables.errors import NoTable
+from services.chassis.tables.numbers import NumericCell
 from services.chassis.tables.workbook import SIGNATURES, read_sheets, sheet_rows
 from services.chassis.text import clean_text
 
@@ -28,12 +29,14 @@ _NOT_A_LABEL = re.compile(r"[\d@]")
 
 @dataclass(frozen=True)
 class Table:
-    """A header and the non-empty rows below it, with normalised cells. It can be read once."""
+    """A header and the non-empty rows below it, with normalised cells."""
 
     header_line: int
     header: list[str]
     rows: Iterator[Row]
     """The data rows; iteration raises NoTable on reaching a malformed row."""
+    read_again: Callable[[], Iterator[Row]]
+    """Returns the data rows from the start, to judge the whole file before any is used."""
     encoding: TableEncoding | None = None
     sheet: str = ""
     sheets: list[str] = field(default_factory=list)
@@ -55,8 +58,12 @@ def read_rows(
         return _workbook(content, known, options)
     text, encoding = decode(content, options.encoding)
     separator = declared_separator(text) or _separator(text[:SEARCHED_CHARACTERS], known)
-    (line, header), rows = _split(csv_rows(text, separator), known, options.header_line)
-    return Table(line, header, _no_wider_than(header, rows), encoding)
+
+    def split() -> tuple[Row, Iterator[Row]]:
+        return _split(csv_rows(text, separator), known, options.header_line)
+
+    (line, header), rows = split()
+    return Table(line, header, _no_wider_than(header, rows), lambda: split()[1], encoding)
 
 
 def _workbook(content: bytes, known: Collection[str], options: TableOptions) -> Table:
@@ -68,8 +75,12 @@ def _workbook(content: bytes, known: Collection[str], options: TableOptions) -> 
     name = options.sheet or max(
         sheets, key=lambda each: _best_score(_first(sheet_rows(sheets[each])), known)
     )
-    (line, header), rows = _split(sheet_rows(sheets[name]), known, options.header_line)
-    return Table(line, header, rows, sheet=name, sheets=list(sheets))
+
+    def split() -> tuple[Row, Iterator[Row]]:
+        return _split(sheet_rows(sheets[name]), known, options.header_line)
+
+    (line, header), rows = split()
+    return Table(line, header, rows, lambda: split()[1], sheet=name, sheets=list(sheets))
 
 
 def _separator(text: str, known: Collection[str]) -> str:
@@ -110,7 +121,9 @@ def _score(cells: list[str], known: Collection[str]) -> tuple[int, int]:
 
 def _cleaned(rows: Iterable[Row]) -> Iterator[Row]:
     for line, written in rows:
-        cells = [_unwrapped(clean_text(cell)) if cell else "" for cell in written]
+        cells = [
+            x if not x or isinstance(x, NumericCell) else _unwrapped(clean_text(x)) for x in written
+        ]
         if any(cells):
             yield line, cells
 

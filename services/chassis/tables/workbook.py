@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from services.chassis.tables.errors import NoTable
+from services.chassis.tables.numbers import NumericCell
 from services.chassis.text import clean_line
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
@@ -50,7 +51,7 @@ def read_sheets(content: bytes) -> dict[str, list[bytes]]:
 
 
 def sheet_rows(sheet: list[bytes]) -> Iterator[tuple[int, list[str]]]:
-    """Yield each row with its number."""
+    """Yield each row with its number. Fractions have Excel's 15 significant digits."""
     for line in sheet:
         number, *cells = json.loads(line)
-        yield number, cells
+        yield number, [x if isinstance(x, str) else NumericCell(f"{x:.15g}") for x in cells]

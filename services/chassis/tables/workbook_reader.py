@@ -13,6 +13,8 @@ import resource
 import sys
 import zipfile
 from collections.abc import Iterator
+from contextlib import suppress
+from itertools import chain
 
 from python_calamine import (
     CalamineError,
@@ -34,14 +36,34 @@ def _lines(content: bytes) -> Iterator[str]:
             continue
         yield json.dumps(sheet.name)
         rows = book.get_sheet_by_name(sheet.name).to_python(skip_empty_area=False)
+        for number, column, text in _zero_padded(content, sheet.name):
+            rows[number - 1][column - 1] = text
         for number, row in enumerate(rows, start=1):
             if any(cell != "" for cell in row):
-                yield json.dumps([number, *map(_text, row)])
+                yield json.dumps([number, *map(_value, row)])
 
 
-def _text(cell: object) -> str:
-    """Format a cell: floats to Excel's 15 significant digits, and dates as ISO 8601."""
-    return f"{cell:.15g}" if isinstance(cell, float) else str(cell)
+def _value(cell: object) -> str | float:
+    """Return a fraction as a number. Anything else is text, with dates in ISO 8601."""
+    if isinstance(cell, float):
+        return f"{cell:.15g}" if cell.is_integer() else cell
+    return str(cell)
+
+
+def _zero_padded(content: bytes, sheet: str) -> Iterator[tuple[int, int, str]]:
+    """Yield the row, column and shown text of each number with a format such as `00000000`.
+
+    calamine reads no formats, and openpyxl is slow, so it reads only a workbook that has one.
+    """
+    with suppress(zipfile.BadZipFile, KeyError):
+        if b'formatCode="000' not in zipfile.ZipFile(io.BytesIO(content)).read("xl/styles.xml"):
+            return
+        from openpyxl import load_workbook
+
+        rows = load_workbook(io.BytesIO(content), read_only=True, data_only=True)[sheet].iter_rows()
+        for cell in chain.from_iterable(rows):
+            if isinstance(cell.value, int) and not cell.number_format.strip("0"):
+                yield cell.row, cell.column, str(cell.value).zfill(len(cell.number_format))
 
 
 def _unpacked_size(content: bytes) -> int:
@@ -55,6 +77,7 @@ def main() -> str | None:
     """Convert the workbook; return the reason if that fails."""
     resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY, MAX_MEMORY))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    sys.modules["numpy"] = None  # type: ignore[assignment]  # openpyxl would start its threads
     content, written = sys.stdin.buffer.read(), 0
     if _unpacked_size(content) > MAX_UNPACKED:
         return "too_large"

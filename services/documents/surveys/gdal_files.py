@@ -14,12 +14,12 @@ from services.documents.surveys import stored_names
 from services.documents.surveys.layer_reading import (
     Feature,
     LayerContent,
-    Ring,
     Table,
     Unusable,
     facts_of,
     known_attribute,
 )
+from services.documents.surveys.rings import Ring
 
 _POINT, _LINE, _POLYGON = 1, 2, 3
 """Geometry types in well-known binary. The higher ones are collections."""
@@ -30,7 +30,7 @@ _HARMLESS = re.compile(
     "|invalid winding order|Non closed ring|organizePolygons"
     "|only be partially supported|bad application_id|unrecognized user_version"
     "|Non-conformant content for record|Invalid content for record"  # dates, which are not read
-    "|Field format '.*' not supported|Skipping field|parsed incompletely"
+    "|Field format '|Skipping field|parsed incompletely"
     "|of gpkg_spatial_ref_sys"  # the portal reads the definition itself
 )
 """GDAL's warnings that mean no loss of an object or a vertex. Any other refuses the file."""

@@ -104,8 +104,8 @@ _HEIGHT_DATUMS = {
 }
 _WORD = re.compile(r"[A-Z]+|[0-9]+")
 _LONGEST_REMARK = 1000
-_DEFINITION = re.compile(r"[A-Z_]{4,9}CR?S ?\[.*|\+proj=.*", re.DOTALL | re.IGNORECASE)
-"""Well-known text, such as a `.prj` holds, or a PROJ string."""
+_DEFINITION = re.compile(r"(?:PROJ|GEOG|GEOD|COMPD_|COMPOUND|BOUND)CR?S ?\[|\+proj=", re.IGNORECASE)
+"""The start of well-known text, such as a `.prj` holds, or of a PROJ string."""
 
 
 def name_of(epsg: int) -> str:
@@ -153,8 +153,8 @@ def from_free_text(text: str) -> int | None:
     """Return the EPSG code named in free text: `EUR89 32`, `ETRS_1989_NTM_Zone_10`,
     `urn:…:EPSG::5972`. A definition is identified by its content alone.
     """
-    if definition := _DEFINITION.search(text[: 10 * _LONGEST_REMARK]):
-        return of_definition(definition[0].rstrip("\0 \r\n"))
+    if definition := _DEFINITION.search(text, 0, _LONGEST_REMARK):
+        return of_definition(text[definition.start() :].rstrip("\0 \r\n"))
     words = _WORD.findall(text[:_LONGEST_REMARK].upper())
     utm = (
         ED50_UTM

@@ -402,6 +402,7 @@
     POST /saker/{case_id}/referanse: {form: {own_reference: P-1}}
     POST /saker/{case_id}/eier: {form: {email: eier@grense.example}}
     POST /saker/{case_id}/fullmakt: {form: {}}
+    POST /saker/{case_id}/maler: {form: {}}
     POST /saker/{case_id}/kontakt: {form: {}}
     POST /saker/{case_id}/mer-tid: {form: {until: "2020-01-15", reason: Ferie}}
 
@@ -1187,13 +1188,13 @@
     GET /api/v1/operator/stored-files:
     GET /oppsett/eier:
     POST /oppsett/eier: {form: {}}
-    GET /malere:
     POST /malere: {form: {}}
     GET /malere/import:
     POST /malere/import: {form: {}}
     GET /api/v1/operator/meter-exports:
     POST /api/v1/operator/meter-exports:
     POST /api/v1/operator/meters/import:
+    GET /api/v1/operator/meter-register.xlsx:
     POST /api/v1/operator/users/import: {body: {}}
     POST /nedetid: {form: {blocks: supplements}}
     PATCH /api/v1/operator/rules: {body: {}}
@@ -2025,6 +2026,57 @@
   else: 403
   routes:
     GET /api/v1/operator/meter-exports/{number}.csv: {with: {number: missing_export}}
+    GET /api/v1/operator/meter-exports/{number}.xlsx: {with: {number: missing_export}}
+
+- rule: Staff who read cases read the meter register
+  of: operator
+  in: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor, neighbour]
+  else: 403
+  routes:
+    GET /malere:
+    GET /api/v1/operator/meters:
+    GET /api/v1/operator/meter-jobs:
+
+- rule: Only that utility's staff read a meter
+  of: operator
+  in: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /malere/{number}: {with: {number: meter}}
+    GET /api/v1/operator/meters/{number}: {with: {number: meter}}
+
+- rule: Caseworkers, approvers and administrators add a row to their own register
+  of: operator
+  in: [caseworker, approver, administrator, neighbour]
+  else: 403
+  routes:
+    POST /api/v1/operator/meters: {body: {number: "4242"}}
+
+- rule: Only they learn that a fact about a meter does not exist
+  of: operator
+  404: [caseworker, approver, administrator, neighbour]
+  else: 403
+  routes:
+    DELETE /api/v1/operator/meters/{number}/facts/{fact_id}: {with: {number: meter}}
+
+- rule: They correct their own utility's meter, and a case's meter work
+  of: operator
+  in: [caseworker, approver, administrator]
+  404: [neighbour]
+  else: 403
+  routes:
+    POST /malere/{number}: {form: {number: "4141"}, with: {number: meter}}
+    POST /saker/{case_id}/maler: {form: {}}
+    POST /api/v1/operator/meter-jobs/{case_id}/dismiss:
+
+- rule: The applicant's writers, and staff who correct the register, add to a case's meter work
+  of: both
+  in: [firm_admin, applicant, key, caseworker, approver, administrator]
+  404: [foreign, neighbour]
+  else: 403
+  routes:
+    POST /api/v1/cases/{case_id}/meter-work: {body: {}}
 
 - rule: Caseworkers and approvers register an application
   of: operator

@@ -81,6 +81,8 @@ def objects_of(town: Town) -> Objects:
         "paper_type": "VMAL",
         "applicants_action": "appeal",
         "missing_export": "999",
+        "meter": "4141",
+        "fact_id": "999999",
         "ta": "ta",
         "kvitter": "kvitter",
         "mangelbrev": "mangelbrev",
@@ -140,6 +142,7 @@ def _of_integrations(town: Town) -> Objects:
 
 
 def _of_the_utility(town: Town) -> Objects:
+    town["administrator"].post("/operator/meters", {"number": "4141", "address": "Grensen 1"})
     begins = clock.now() + timedelta(days=200)
     freeze = town["administrator"].post(
         "/operator/freeze-windows",

@@ -125,9 +125,9 @@ class OtherCases:
         row = {"number": str(self.meter), "address": PLACE["address"]}
         self.town.call("staff", ImportMeters(rows={2: row}, dry_run=False))
         numbers = {"old_meter_number": str(self.meter), "new_meter_number": str(self.meter + 1)}
-        case = self.register("VMAL", meter_work="replace", fitted_on=str(days(-4)), **numbers)
+        done = {"fitted_on": str(days(-4)), "old_meter_reading": 600}
+        case = self.register("VMAL", meter_work="replace", **done, **numbers)
         self.call(AcceptNotice(case_id=case.case_id, sure=True))
-        self.call(CloseCase(case_id=case.case_id, sure=True))
         self.swaps[case.case_id] = case.number
         self.meter += 1
 

@@ -49,28 +49,68 @@ def test_look_ups_are_logged_and_limited_for_each_firm(life):
     )
 
 
-@pytest.mark.parametrize(
-    ("number", "reading", "codes"),
-    [("0-1000", 500, []), ("1000", 499, ["reading_too_low"]), ("1009", 600, ["meter_unknown"])],
-)
-def test_a_wrong_number_or_a_low_reading_is_questioned(life, number, reading, codes):
-    load(life, ROW)
-    draft = life.call("a", CreateCase(type="VMAL"))
+def doubts(life, number, reading, who="a", **more):
+    draft = life.call(who, CreateCase(type="VMAL"))
     values = {
         "properties": [PLACE],
         "meter_work": "replace",
         "old_meter_number": number,
         "old_meter_reading": reading,
     }
-    life.call("a", SaveForm(case_id=draft.case_id, version=draft.version, values=values))
+    life.call(who, SaveForm(case_id=draft.case_id, version=draft.version, values=values | more))
+    return [x.code for x in life.call(who, CheckCase(case_id=draft.case_id)).warnings]
 
-    assert [x.code for x in life.call("a", CheckCase(case_id=draft.case_id)).warnings] == codes
+
+@pytest.mark.parametrize(
+    ("number", "reading", "more", "codes"),
+    [
+        ("0-1000", 500, {}, []),
+        ("1000", 499, {}, ["reading_too_low"]),
+        ("1000", 51234, {}, ["reading_too_high"]),
+        ("1009", 499, {}, ["meter_unknown", "reading_too_low"]),
+        (
+            "1000",
+            600,
+            {"new_meter_number": "7", "new_meter_reading": 600},
+            ["meter_in_use", "reading_not_new"],
+        ),
+        ("5", 950000, {"properties": [PLACE | {"address": "Lia 1"}]}, ["reading_too_high"]),
+        (
+            "1000",
+            600,
+            {"properties": [PLACE | {"address": "Storgata 1, H0402"}], "building_kind": "house"},
+            ["flat_in_house"],
+        ),
+    ],
+)
+def test_all_that_is_implausible_is_questioned_at_once(life, number, reading, more, codes):
+    load(life, ROW, {"number": "7", "address": "Storgata 7"})
+
+    assert doubts(life, number, reading, **more) == codes
+
+
+def test_a_firm_cannot_bisect_the_stored_reading(life):
+    load(life, ROW)
+    answers = [doubts(life, "1000", each) for each in (400, 800, 450, 475, 525, 400)]
+
+    low, unchecked = ["reading_too_low"], ["reading_unchecked"]
+    assert answers == [low, [], low, unchecked, unchecked, low]
+    assert doubts(life, "1000", 475, "b") == low
+
+
+def test_several_meters_are_offered_by_flat(life):
+    load(life, ROW | {"flat": "H0101"}, ROW | {"number": "2000", "address": "Storgata 1 H0402"})
+    found = life.call("a", LookUpMeter(property=PLACE))
+
+    assert [(x.flat, x.number) for x in found.choices] == [("H0101", "1000"), ("H0402", "2000")]
+    assert look_up(life, address="Storgata 1, H0402") == "2000"
+    assert look_up(life, address="Storgata 1, H0301") is None
 
 
 def test_an_exported_swap_survives_a_stale_file_and_is_reversed_when_undone(life):
     load(life, ROW)
     life.others.swap_meter()
-    load(life, ROW, {"number": "1000", "address": "Storgata 1"})
+    assert load(life, {"number": "1000", "address": "Storgata 1"}) == {"ignored": 1}
     life.others.check()
     life.others.undo_swap()
     life.others.check()

@@ -98,10 +98,15 @@ class Town:
         )
 
     def post(self, path, fields, files=None):
-        """Send a form as staff, with the background work after each call that it makes."""
+        """Send a form or bytes as staff, with the background work after each call that it makes."""
         origin, secret = gateway_settings().operator_url, self._secret("staff")
         headers = {"Cookie": f"__Host-session={secret}", "Origin": origin}
-        data = {"csrf": csrf_token(secret), "key": seeded.identifier(), **fields}
+        if isinstance(fields, bytes):
+            headers |= {"X-CSRF-Token": csrf_token(secret), "Idempotency-Key": seeded.identifier()}
+            body = {"content": fields}
+        else:
+            data = {"csrf": csrf_token(secret), "key": seeded.identifier(), **fields}
+            body = {"data": data, "files": files}
 
         def after_call(service):
             self.portal.deliver(service)
@@ -109,9 +114,7 @@ class Town:
 
         self.portal.after_call = after_call
         try:
-            return self.portal.send(
-                httpx.Request("POST", origin + path, headers=headers, data=data, files=files)
-            )
+            return self.portal.send(httpx.Request("POST", origin + path, headers=headers, **body))
         finally:
             self.portal.after_call = None
             self.settle()

@@ -32,6 +32,7 @@ from services.cases.contract.types.enums import (
 from services.cases.contract.types.exemptions import ExemptionView
 from services.cases.contract.types.firm_requests import FirmRequestView, TimeLimit
 from services.cases.contract.types.forms import AnswerWarning
+from services.cases.contract.types.meters import MeterWork
 from services.cases.contract.types.objections import Objection, ObjectionKind
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
@@ -175,6 +176,7 @@ class CaseView(CaseRow):
     """Whether the case is a notice that awaits acceptance and reports its work as done."""
     meter_warnings: list[AnswerWarning] = []
     """Meter numbers that conflict with an earlier case or each other; visible to staff only."""
+    meter_work: MeterWork | None = None
     opinions: list[OpinionView] = []
     """Requests for other units' opinions, oldest first; visible to staff only."""
     objections: list[Objection] = []

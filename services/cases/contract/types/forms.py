@@ -26,7 +26,12 @@ WarningCode = Literal[
     "far_away",
     "off_property",
     "meter_unknown",
+    "meter_in_use",
     "reading_too_low",
+    "reading_too_high",
+    "reading_not_new",
+    "reading_unchecked",
+    "flat_in_house",
     "order_number_unknown",
 ]
 """`meter_fitted` and `meter_removed`: an earlier case reported the meter as fitted, or as removed.

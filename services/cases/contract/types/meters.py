@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, datetime
 from typing import Literal
 
@@ -9,7 +10,14 @@ from services.chassis.messages import FieldError, Message
 from services.chassis.messages.tables import ColumnSpec
 from services.chassis.norway import Property
 
-MeterOutcome = Literal["new", "changed", "unchanged", "refused"]
+MeterOutcome = Literal["new", "changed", "unchanged", "earlier", "ignored", "refused"]
+"""`earlier`: the file has a later row for the meter. `ignored`: the register knows better."""
+MeterFactKind = Literal["imported", "corrected", "fitted", "removed"]
+"""The source of a fact: a row of a file, a member of staff, or the two halves of a swap."""
+MeterWorkField = Literal[
+    "old_meter_number", "old_meter_reading", "new_meter_number", "new_meter_reading", "done_on"
+]
+_NOT_IN_KEY, _NONZERO = re.compile("[^0-9A-Za-z]"), re.compile("[1-9]")
 METER_COLUMNS = ColumnSpec(
     headers={
         "number": [
@@ -19,22 +27,62 @@ METER_COLUMNS = ColumnSpec(
         "address": ["anleggsadresse", "gateadresse", "adresse", "address", "gatenavn", "gate"],
         "house": ["husnummer", "husnr", "gatenr"],
         "letter": ["husbokstav", "bokstav"],
+        "flat": [
+            *("bolignummer", "bolignr", "bruksenhetsnummer", "bruksenhetsnr", "bruksenhet"),
+            *("leilighetsnummer", "leilighetsnr", "leilighet", "leilnr", "hnr"),
+        ],
         "kommunenr": ["kommunenummer", "kommunenr", "knr"],
-        "gnr": ["gardsnummer", "gardsnr", "gnr", "gnrbnr", "gbnr", "matrikkel", "matrikkelnummer"],
+        "gnr": [
+            "gardsnummer",
+            "gardsnr",
+            "gnr",
+            "gnrbnr",
+            "gbnr",
+            "matrikkel",
+            "matrikkelnr",
+            "matrikkelnummer",
+            "gnrbnrfnr",
+            "gnrbnrfnrsnr",
+            "eiendom",
+        ],
         "bnr": ["bruksnummer", "bruksnr", "bnr"],
+        "fnr": ["festenummer", "festenr", "fnr"],
+        "snr": ["seksjonsnummer", "seksjonsnr", "snr"],
         "reading": [
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),
-            *("sisteavlesning", "avlesning", "stand", "reading"),
+            *("sisteavlesning", "avlesning", "standm", "stand", "reading"),
         ],
-        "read_on": ["avlesningsdato", "avlestdato", "avlest", "readon", "dato"],
-        "removed_on": ["nedtattdato", "nedtatt", "demontert", "removedon"],
+        "read_on": [
+            "avlesningsdato",
+            "avlesingsdato",
+            "avlestdato",
+            "sistavlest",
+            "avlest",
+            "readon",
+            "dato",
+        ],
+        "removed_on": [
+            "nedtattdato",
+            "nedtatt",
+            "demontertdato",
+            "demontert",
+            "fjernetdato",
+            "fjernet",
+            "removedon",
+        ],
     },
     required=["number"],
 )
 
 
+def meter_key(number: str) -> str:
+    """Return a number without separators and leading zeros, like the SQL function of this name."""
+    key = _NOT_IN_KEY.sub("", number).upper().lstrip("0")
+    return key if _NONZERO.search(key) else ""
+
+
 class RefusedMeter(Message):
-    """A row that was not imported."""
+    """A row that was not imported, or that did not change the register."""
 
     line: int
     name: str
@@ -47,6 +95,14 @@ class ImportedMeters(Message):
 
     counts: dict[MeterOutcome, int]
     refused: list[RefusedMeter]
+    ignored: list[RefusedMeter] = []
+
+
+class MeterChoice(Message):
+    """One of the meters at an address."""
+
+    number: str
+    flat: str
 
 
 class MeterAtAddress(Message):
@@ -54,6 +110,87 @@ class MeterAtAddress(Message):
 
     number: str | None
     """None unless the register has exactly one meter there."""
+    choices: list[MeterChoice] = []
+    """The meters that it may be, if `number` is None."""
+
+
+class MeterPlace(Message):
+    """Where a meter is. What is unknown is empty or 0."""
+
+    kommunenr: str
+    plot: str
+    """`gnr/bnr`."""
+    fnr: int
+    snr: int
+    address: str
+
+
+class MeterView(Message):
+    """A meter in the register, as it follows from its facts."""
+
+    key: str
+    number: str
+    place: MeterPlace
+    reading: float | None
+    read_on: date | None
+    removed_on: date | None
+    has_conflict: bool
+    """Whether a case has reported the meter at another place, which did not move it."""
+
+
+class MeterPage(Message):
+    """Meters in the order of their keys; `next` is the cursor of the following page."""
+
+    items: list[MeterView]
+    next: str | None = None
+
+
+class MeterFactView(Message):
+    """What one source has said about a meter."""
+
+    fact_id: int
+    kind: MeterFactKind
+    recorded_on: date
+    place: MeterPlace
+    reading: float | None
+    read_on: date | None
+    removed_on: date | None
+    case_id: str | None
+    """The case that reported it, unless that has been disposed of."""
+    case_number: str
+
+
+class MeterHistory(Message):
+    """A meter and its facts, the last recorded first."""
+
+    meter: MeterView
+    facts: list[MeterFactView]
+
+
+class MeterWork(Message):
+    """What can be added to, or corrected in, the meter work of an accepted case."""
+
+    values: dict[MeterWorkField, str]
+    """The fields that the caller may send, with their present values."""
+    missing: list[MeterWorkField]
+    is_waiting: bool
+    """Whether the job is finished, and on the list of those that billing lacks."""
+
+
+class WaitingMeterJob(Message):
+    """A finished job that billing has no complete line for."""
+
+    case_id: str
+    number: str
+    place: str
+    missing: list[MeterWorkField]
+    """Empty for a job that an earlier release did not export, which staff must confirm."""
+
+
+class WaitingMeterJobs(Message):
+    """The 500 oldest such jobs."""
+
+    items: list[WaitingMeterJob]
 
 
 class MeterSwapView(Message):
@@ -61,7 +198,7 @@ class MeterSwapView(Message):
 
     swap_id: str
     reverses: str | None
-    """The swap that no longer counts, because its case was reopened."""
+    """The swap that no longer counts, because its case was reopened or its numbers corrected."""
     case_number: str
     done_on: date
     property: Property

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import random
 import sqlite3
 import struct
 import zipfile
@@ -15,6 +14,7 @@ import pytest
 from pyogrio import raw
 from pyproj import CRS, Transformer
 
+from tests.support import seeded
 from tests.unit.documents.surveys.test_gdal_files import EAST, NORTH, PIPE, read, write, zipped
 
 SAMPLES = Path(__file__).parents[3] / "support" / "samples"
@@ -101,7 +101,7 @@ def test_a_part_that_is_cut_anywhere_never_gives_a_partial_import(tmp_path, part
     write_pipes(tmp_path / ("a.gpkg" if part == "a.gpkg" else "a.shp"))
     whole, content = read(zipped(tmp_path)), (tmp_path / part).read_bytes()
     assert whole[0] == {"objects": PIPES, "skipped": 0}
-    for at in random.Random(part).choices(range(len(content)), k=20):
+    for at in seeded.generator().choices(range(len(content)), k=20):
         (tmp_path / part).write_bytes(content[:at])
         result = read(zipped(tmp_path))
         assert "fault" in result[0] or result == whole, at

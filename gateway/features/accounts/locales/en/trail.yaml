@@ -219,6 +219,9 @@ trail:
     list_exported: Exported a list
     deemed_grant_warned: Warning of the six-week deadline
     meter_looked_up: Meter looked up
+    meter_corrected: Meter corrected
+    meter_fact_withdrawn: Entry about a meter deleted
+    meter_work_reported: Meter number or reading reported
     meter_swaps_exported: Meter swaps exported
     meters_imported: Meters imported
     owner_answered: Answer from the owner

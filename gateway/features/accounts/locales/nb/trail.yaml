@@ -219,6 +219,9 @@ trail:
     list_exported: Lastet ned en liste
     deemed_grant_warned: Varsel om seksukersfristen
     meter_looked_up: Måler slått opp
+    meter_corrected: Måler rettet
+    meter_fact_withdrawn: Opplysning om måler slettet
+    meter_work_reported: Målernummer eller stand meldt
     meter_swaps_exported: Målerbytter hentet ut
     meters_imported: Målere importert
     owner_answered: Svar fra eieren

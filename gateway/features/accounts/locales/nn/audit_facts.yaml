@@ -51,6 +51,7 @@ audit:
     corrected_by: Retta av
     correction: Retting
     count: Tal
+    meter: Målar
     created_by: Oppretta av
     crew: Lag
     crews: Lag

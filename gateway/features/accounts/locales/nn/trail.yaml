@@ -219,6 +219,9 @@ trail:
     list_exported: Lasta ned ei liste
     deemed_grant_warned: Varsel om seksvekersfristen
     meter_looked_up: Målar slått opp
+    meter_corrected: Målar retta
+    meter_fact_withdrawn: Opplysning om målar sletta
+    meter_work_reported: Målarnummer eller stand meldt
     meter_swaps_exported: Målarbyte henta ut
     meters_imported: Målarar importerte
     owner_answered: Svar frå eigaren

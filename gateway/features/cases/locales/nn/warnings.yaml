@@ -4,6 +4,7 @@ field:
   meter_fitted: "Målar {value} er alt meld montert. Sjekk nummeret."
   meter_removed: "Målar {value} er alt meld teken ned. Sjekk nummeret."
   meter_same: "Gammal og ny målar har same nummer. Sjekk numra."
+  flat_in_house: Adressa har leilegheit {value}, men bygget er oppgitt som einebustad. Vel rett bygningstype.
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: "Eit målarnummer må sjekkast. Opne saka for å sjå kvifor."
   far_away: Koordinatane ligg {value} km unna. Sjekk tala og UTM-sona.

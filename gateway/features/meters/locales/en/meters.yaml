@@ -11,16 +11,90 @@ meters:
   lines: Lines
   no_files: No files have been created yet.
   suggested: Taken from the meter register. Check it against the meter.
+  several: Meters at this address. Choose the one that you replace.
+  download: Download the register
+  query: Meter number, address or cadastral number
+  search: Search
+  no_hits: No meter matches the search.
+  meter: Meter {number}
+  place: Place
+  state: Status
+  in_use: In use
+  removed: Removed {day}
+  conflict: Reported at another place
+  conflict_help: A case has reported the meter at another place, and it has not been moved. If the number is wrong, correct it on the case. Otherwise correct the place here, with today's date.
+  history: History
+  recorded: Recorded
+  source: Case or action
+  withdraw: Delete this entry
+  correct: Correct the meter
+  correct_help: The entry with the latest date counts. Without a date, you do not override what a case has reported.
+  cadastral_number: Cadastral number
+  seen_on: Read or seen in use on
+  save_correction: Save the correction
+  first_only: The list has only the first {number} rows. Correct them, and try again.
+  waiting: Finished jobs that billing lacks
+  missing: Missing
+  not_exported: Not in any file
+  for_programs: For programs
+  number_missing: The new meter's number is missing
+  number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
+  send_number: Send the number
+  line_missing: Billing lacks this job
+  line_missing_help: Fill in what is missing, and the job enters the next file and the meter register.
+  correct_work: Correct a meter number or reading
+  correct_work_help: If the job has a line for billing, it is reversed and replaced. Letters that are written do not change.
+  save_work: Save
+  dismiss: Not for billing
+  sure: Yes, it is correct
+  fact:
+    imported: Imported
+    corrected: Corrected
+    fitted: Reported as fitted
+    removed: Reported as removed
+  work:
+    old_meter_number: Number of the old meter
+    old_meter_reading: Last reading (m³)
+    new_meter_number: Number of the new meter
+    new_meter_reading: Reading when fitted (m³)
+    done_on: Day of the work
+  line:
+    swap: Replacement
+    fitting: New meter
+    removal: Removal
+    reversal: REVERSED, void
+  billing:
+    kind: Line
+    case_number: Case number
+    done_on: Done on
+    kommunenr: Municipality
+    gnr: Gnr.
+    bnr: Bnr.
+    fnr: Lease
+    snr: Section
+    address: Address
+    old_number: Old meter
+    old_reading: Last reading
+    new_number: New meter
+    new_reading: Reading when fitted
+    size: Size
+    swap_id: Line id
+    reverses: Reverses line
   outcome:
     new: New
     changed: Changed
     unchanged: Unchanged
+    earlier: Earlier row for the same meter
+    ignored: Ignored
     refused: Refused
   column:
     number: Meter number
     address: Address
     house: House number
     letter: House letter
+    flat: Flat number
+    fnr: Lease number
+    snr: Section number
     kommunenr: Municipality number
     gnr: Gnr. or cadastral number
     bnr: Bnr.
@@ -30,12 +104,31 @@ meters:
 field:
   meter_unknown: The register does not have meter {value} at this address. Check the number.
   reading_too_low: "{value} is below the previous reading. Check the figure."
+  reading_too_high: "{value} is unusually high for this meter. Give cubic metres, without the red digits."
+  reading_not_new: "{value} is a lot for a new meter. Check that it is not the reading of the old one."
+  reading_unchecked: You have tried several readings for this meter, so we will check {value} after submission. Read it once more.
+  meter_in_use: Meter {value} is already in use according to the register. Check the number.
+  meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
+  meter_columns_differ: Differs from the address or the cadastral number in the same row.
+  meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?
+  meter_date_ahead: The date is in the future.
+  meter_removed_before_read: The meter was read more than a year after it was removed.
+  meter_twice: The same meter is at different places, on lines {lines}.
+  meter_was_removed: The meter was removed on {day}. Only a later reading puts it back in use.
+  meter_used_later: The meter has been read or fitted since this date.
+  meter_moved_later: A later entry has the meter at {place}.
+  meter_read_later: The register has a later reading.
+  meter_reading_undated: Without a date, the reading cannot lower one that has a date.
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.
   meter_place_missing: Enter an address, or both gnr. and bnr. as numbers.
   meter_date_invalid: "Enter the date like this: 31.12.2025."
+timeline:
+  report_meter_work: Meter number or reading added or corrected
+  dismiss_meter_job: The meter job is not for billing
 refusal:
   TooManyMeterLookups: The firm has looked up too many meters in the past day. Read the number from the meter.
+  MeterNotFound: The register does not have this meter or entry.
 api_keys:
   scope:
     meters_manage: Import meters and collect meter swaps

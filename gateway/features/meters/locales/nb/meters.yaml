@@ -11,16 +11,90 @@ meters:
   lines: Linjer
   no_files: Ingen filer er laget ennå.
   suggested: Hentet fra målerregisteret. Sjekk at det stemmer med måleren.
+  several: Målere på adressen. Velg den du bytter.
+  download: Last ned registeret
+  query: Målernummer, adresse eller gnr./bnr.
+  search: Søk
+  no_hits: Ingen målere passer til søket.
+  meter: Måler {number}
+  place: Sted
+  state: Status
+  in_use: I bruk
+  removed: Nedtatt {day}
+  conflict: Meldt på et annet sted
+  conflict_help: En sak har meldt måleren på et annet sted, og den er ikke flyttet. Er nummeret feil, retter du det i saken. Ellers retter du stedet her, med dagens dato.
+  history: Historikk
+  recorded: Registrert
+  source: Sak eller handling
+  withdraw: Slett opplysningen
+  correct: Rett måleren
+  correct_help: Opplysningen med nyest dato gjelder. Uten dato overstyrer du ikke det en sak har meldt.
+  cadastral_number: Matrikkelnummer
+  seen_on: Avlest eller sett i bruk
+  save_correction: Lagre rettelsen
+  first_only: Listen viser bare de første {number} radene. Rett dem, og prøv igjen.
+  waiting: Ferdige jobber som faktureringen mangler
+  missing: Mangler
+  not_exported: Er ikke med i noen fil
+  for_programs: For programmer
+  number_missing: Nummeret på den nye måleren mangler
+  number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
+  send_number: Send nummeret
+  line_missing: Faktureringen mangler denne jobben
+  line_missing_help: Fyll ut det som mangler, så kommer jobben med i neste fil og i målerregisteret.
+  correct_work: Rett målernummer eller stand
+  correct_work_help: Har jobben fått en linje til fakturering, blir den angret og erstattet. Brev som er skrevet, endres ikke.
+  save_work: Lagre
+  dismiss: Skal ikke til fakturering
+  sure: Ja, det stemmer
+  fact:
+    imported: Importert
+    corrected: Rettet
+    fitted: Meldt montert
+    removed: Meldt nedtatt
+  work:
+    old_meter_number: Nummer på gammel måler
+    old_meter_reading: Siste avlesning (m³)
+    new_meter_number: Nummer på ny måler
+    new_meter_reading: Avlesning ved montering (m³)
+    done_on: Dato for arbeidet
+  line:
+    swap: Bytte
+    fitting: Ny måler
+    removal: Nedtak
+    reversal: ANGRET, gjelder ikke
+  billing:
+    kind: Linje
+    case_number: Saksnummer
+    done_on: Utført
+    kommunenr: Kommunenr.
+    gnr: Gnr.
+    bnr: Bnr.
+    fnr: Festenr.
+    snr: Seksjonsnr.
+    address: Adresse
+    old_number: Gammel måler
+    old_reading: Siste avlesning
+    new_number: Ny måler
+    new_reading: Stand ved montering
+    size: Størrelse
+    swap_id: Linjens id
+    reverses: Angrer linjen
   outcome:
     new: Ny
     changed: Endret
     unchanged: Uendret
+    earlier: Tidligere rad for samme måler
+    ignored: Ikke brukt
     refused: Avvist
   column:
     number: Målernummer
     address: Adresse
     house: Husnummer
     letter: Husbokstav
+    flat: Bolignummer
+    fnr: Festenummer
+    snr: Seksjonsnummer
     kommunenr: Kommunenummer
     gnr: Gnr. eller matrikkelnummer
     bnr: Bruksnummer
@@ -30,12 +104,31 @@ meters:
 field:
   meter_unknown: Måler {value} står ikke på denne adressen i registeret. Sjekk nummeret.
   reading_too_low: "{value} er lavere enn forrige avlesning. Sjekk tallet."
+  reading_too_high: "{value} er uvanlig høyt for denne måleren. Oppgi kubikkmeter, uten de røde sifrene."
+  reading_not_new: "{value} er mye for en ny måler. Sjekk at det ikke er standen på den gamle."
+  reading_unchecked: Dere har prøvd flere tall for denne måleren, så vi sjekker {value} etter innsending. Les av en gang til.
+  meter_in_use: Måler {value} er allerede i bruk ifølge registeret. Sjekk nummeret.
+  meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
+  meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
+  meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?
+  meter_date_ahead: Datoen er fram i tid.
+  meter_removed_before_read: Måleren er avlest over et år etter at den ble tatt ned.
+  meter_twice: Samme måler står på ulike steder, på linje {lines}.
+  meter_was_removed: Måleren ble tatt ned {day}. Bare en senere avlesning tar den i bruk igjen.
+  meter_used_later: Måleren er avlest eller montert etter denne datoen.
+  meter_moved_later: En nyere opplysning har måleren på {place}.
+  meter_read_later: Registeret har en nyere avlesning.
+  meter_reading_undated: Uten dato kan ikke standen senke en avlesning med dato.
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.
   meter_place_missing: Skriv en adresse, eller både gnr. og bnr. som tall.
   meter_date_invalid: "Skriv datoen slik: 31.12.2025."
+timeline:
+  report_meter_work: Målernummer eller stand er lagt til eller rettet
+  dismiss_meter_job: Målerjobben skal ikke til fakturering
 refusal:
   TooManyMeterLookups: Foretaket har slått opp for mange målere det siste døgnet. Les nummeret av måleren.
+  MeterNotFound: Registeret har ikke denne måleren eller opplysningen.
 api_keys:
   scope:
     meters_manage: Importere målere og hente målerbytter

@@ -11,16 +11,90 @@ meters:
   lines: Linjer
   no_files: Ingen filer er laga enno.
   suggested: Henta frå målarregisteret. Sjekk at det stemmer med målaren.
+  several: Målarar på adressa. Vel den du byter.
+  download: Last ned registeret
+  query: Målarnummer, adresse eller gnr./bnr.
+  search: Søk
+  no_hits: Ingen målarar passar til søket.
+  meter: Målar {number}
+  place: Stad
+  state: Status
+  in_use: I bruk
+  removed: Nedteken {day}
+  conflict: Meld på ein annan stad
+  conflict_help: Ei sak har meldt målaren på ein annan stad, og han er ikkje flytt. Er nummeret feil, rettar du det i saka. Elles rettar du staden her, med datoen i dag.
+  history: Historikk
+  recorded: Registrert
+  source: Sak eller handling
+  withdraw: Slett opplysninga
+  correct: Rett målaren
+  correct_help: Opplysninga med nyast dato gjeld. Utan dato overstyrer du ikkje det ei sak har meldt.
+  cadastral_number: Matrikkelnummer
+  seen_on: Avlesen eller sett i bruk
+  save_correction: Lagre rettinga
+  first_only: Lista viser berre dei første {number} radene. Rett dei, og prøv igjen.
+  waiting: Ferdige jobbar som faktureringa manglar
+  missing: Manglar
+  not_exported: Er ikkje med i noka fil
+  for_programs: For program
+  number_missing: Nummeret på den nye målaren manglar
+  number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
+  send_number: Send nummeret
+  line_missing: Faktureringa manglar denne jobben
+  line_missing_help: Fyll ut det som manglar, så kjem jobben med i neste fil og i målarregisteret.
+  correct_work: Rett målarnummer eller stand
+  correct_work_help: Har jobben fått ei linje til fakturering, blir ho angra og erstatta. Brev som er skrivne, blir ikkje endra.
+  save_work: Lagre
+  dismiss: Skal ikkje til fakturering
+  sure: Ja, det stemmer
+  fact:
+    imported: Importert
+    corrected: Retta
+    fitted: Meld montert
+    removed: Meld nedteken
+  work:
+    old_meter_number: Nummer på gammal målar
+    old_meter_reading: Siste avlesing (m³)
+    new_meter_number: Nummer på ny målar
+    new_meter_reading: Avlesing ved montering (m³)
+    done_on: Dato for arbeidet
+  line:
+    swap: Byte
+    fitting: Ny målar
+    removal: Nedtaking
+    reversal: ANGRA, gjeld ikkje
+  billing:
+    kind: Linje
+    case_number: Saksnummer
+    done_on: Utført
+    kommunenr: Kommunenr.
+    gnr: Gnr.
+    bnr: Bnr.
+    fnr: Festenr.
+    snr: Seksjonsnr.
+    address: Adresse
+    old_number: Gammal målar
+    old_reading: Siste avlesing
+    new_number: Ny målar
+    new_reading: Stand ved montering
+    size: Storleik
+    swap_id: Id for linja
+    reverses: Angrar linja
   outcome:
     new: Ny
     changed: Endra
     unchanged: Uendra
+    earlier: Tidlegare rad for same målar
+    ignored: Ikkje brukt
     refused: Avvist
   column:
     number: Målarnummer
     address: Adresse
     house: Husnummer
     letter: Husbokstav
+    flat: Bustadnummer
+    fnr: Festenummer
+    snr: Seksjonsnummer
     kommunenr: Kommunenummer
     gnr: Gnr. eller matrikkelnummer
     bnr: Bruksnummer
@@ -30,12 +104,31 @@ meters:
 field:
   meter_unknown: Målar {value} står ikkje på denne adressa i registeret. Sjekk nummeret.
   reading_too_low: "{value} er lågare enn førre avlesing. Sjekk talet."
+  reading_too_high: "{value} er uvanleg høgt for denne målaren. Oppgi kubikkmeter, utan dei raude siffera."
+  reading_not_new: "{value} er mykje for ein ny målar. Sjekk at det ikkje er standen på den gamle."
+  reading_unchecked: De har prøvd fleire tal for denne målaren, så vi sjekkar {value} etter innsending. Les av ein gong til.
+  meter_in_use: Målar {value} er alt i bruk ifølgje registeret. Sjekk nummeret.
+  meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
+  meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
+  meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?
+  meter_date_ahead: Datoen er fram i tid.
+  meter_removed_before_read: Målaren er avlesen over eit år etter at han vart teken ned.
+  meter_twice: Same målar står på ulike stader, på linje {lines}.
+  meter_was_removed: Målaren vart teken ned {day}. Berre ei seinare avlesing tek han i bruk igjen.
+  meter_used_later: Målaren er avlesen eller montert etter denne datoen.
+  meter_moved_later: Ei nyare opplysning har målaren på {place}.
+  meter_read_later: Registeret har ei nyare avlesing.
+  meter_reading_undated: Utan dato kan ikkje standen senke ei avlesing med dato.
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.
   meter_place_missing: Skriv ei adresse, eller både gnr. og bnr. som tal.
   meter_date_invalid: "Skriv datoen slik: 31.12.2025."
+timeline:
+  report_meter_work: Målarnummer eller stand er lagt til eller retta
+  dismiss_meter_job: Målarjobben skal ikkje til fakturering
 refusal:
   TooManyMeterLookups: Føretaket har slått opp for mange målarar det siste døgnet. Les nummeret av målaren.
+  MeterNotFound: Registeret har ikkje denne målaren eller opplysninga.
 api_keys:
   scope:
     meters_manage: Importere målarar og hente målarbyte

@@ -24,6 +24,7 @@ property_page:
   cases: "Cases"
   meters: "Water meters"
   separators: "Separators"
+  registered_meters: Meters in use according to the register
   orders: "Orders"
   surveys: "Surveys"
   timeline: "Timeline"

@@ -24,6 +24,7 @@ property_page:
   cases: "Saker"
   meters: "Vannmålere"
   separators: "Utskillere"
+  registered_meters: Målere i bruk ifølge registeret
   orders: "Bestillinger"
   surveys: "Innmålinger"
   timeline: "Tidslinje"

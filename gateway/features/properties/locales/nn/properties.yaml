@@ -24,6 +24,7 @@ property_page:
   cases: "Saker"
   meters: "Vassmålarar"
   separators: "Utskiljarar"
+  registered_meters: Målarar i bruk ifølgje registeret
   orders: "Bestillingar"
   surveys: "Innmålingar"
   timeline: "Tidslinje"

@@ -9,9 +9,11 @@ import openpyxl
 import pytest
 
 from gateway.features.meters.meter_file import read_meter_file
-from services.cases.meters.rules import decimal_marks, read_meter
+from services.cases.meters.rows import RowReader
+from services.cases.meters.rules import street_of
 from services.chassis.messages import InvalidRequest
 from services.chassis.messages.tables import TableOptions
+from services.identity.contract.errors import UnreadableFile
 
 HEADER = "Målernummer;Adresse;Gnr;Bnr;Målerstand;Avlest\n"
 PLAIN = HEADER + "12345678;Øvre vei 7B;164;123;1482,125;31.12.2025\n"
@@ -39,16 +41,22 @@ VARIANTS = {
 }
 
 
+def read_all(content):
+    file = read_meter_file(content, TableOptions(), "nb")
+    reader = RowReader(date(2026, 12, 30), ["4601"], file.decimal_mark)
+    return [reader.read(cells) for batch in file.batches for cells in batch.values()]
+
+
 def read(content):
-    [(_, cells)] = read_meter_file(content, TableOptions(), "nb")[1]
-    return read_meter(cells)
+    return read_all(content)[-1]
 
 
 @pytest.mark.parametrize("name", VARIANTS)
 def test_a_variant_gives_the_same_meter(name):
     meter = read(VARIANTS[name])
 
-    assert (meter.key, meter.plot, meter.address) == ("12345678", "164/123", "øvreve7b")
+    assert (meter.key, meter.place.plot) == ("12345678", "164/123")
+    assert street_of(meter.place.address).is_same_house(street_of("Øvreveien 7 b"))
     assert (meter.reading, meter.read_on) == (1482.125, date(2025, 12, 31))
 
 
@@ -56,6 +64,13 @@ def test_a_variant_gives_the_same_meter(name):
     ("row", "code"),
     [
         ("1,23457E+11;Vei 1", "meter_number_rounded"),
+        ("7E+11;Vei 1", "meter_number_rounded"),
+        ("1;Nordgård", "meter_house_missing"),
+        ("1;Vei 12-3", "meter_house_missing"),
+        ("1;Postboks 12", "meter_place_missing"),
+        ("1;Vei 1;164/123;124", "meter_columns_differ"),
+        ("1;Vei 1;1201-164/123", "meter_municipality"),
+        ("1;Vei 1;;;5;01.12.2062", "meter_date_ahead"),
         ("ukjent;Vei 1", "meter_number_invalid"),
         ("1;;164", "meter_place_missing"),
         ("1;Vei 1;;;20.311", "number_ambiguous"),
@@ -70,7 +85,67 @@ def test_a_faulty_row_names_its_cause(row, code):
     assert [each.code for each in refusal.value.errors] == [code]
 
 
-def test_other_rows_decide_whether_three_digits_are_litres():
-    rows = [{"number": "1", "address": "Vei 1", "reading": x} for x in ("20,311", "1482,5")]
+@pytest.mark.parametrize(
+    ("first", "last", "reading"),
+    [("1482,5", "412,375", 412.375), ("1482,5", "20.311", 20311), ("1,234.5", "20,311", 20311)],
+)
+def test_the_whole_file_decides_the_decimal_mark(first, last, reading):
+    rows = [f"{n};Vei {n};;;{x}" for n, x in enumerate([first, *["7"] * 1000, last], 1)]
 
-    assert read_meter(rows[0], decimal_marks(rows)).reading == 20.311
+    assert read((HEADER + "\n".join(rows)).encode()).reading == reading
+
+
+@pytest.mark.parametrize(
+    "written",
+    [
+        "31.12.9999",
+        "9999-12-31 00:00:00",
+        "1.1.1753",
+        "00.00.0000",
+        "0",
+        "-",
+        "Nei",
+        "NULL",
+        "99991231",
+    ],
+)
+def test_a_stand_in_is_no_date(written):
+    assert read(f"Målernr;Adresse;Nedtatt\n1;Vei 1;{written}".encode()).removed_on is None
+
+
+def test_a_month_first_date_anywhere_refuses_the_file():
+    rows = [f"{n};Vei {n};;;5;{x}" for n, x in enumerate([*["12/1/2026"] * 1000, "11/25/2026"], 1)]
+    with pytest.raises(UnreadableFile) as refusal:
+        read((HEADER + "\n".join(rows)).encode())
+
+    assert (refusal.value.facts["why"], refusal.value.facts["line"]) == ("month_first", 1002)
+
+
+@pytest.mark.parametrize(
+    "headers", ["2026;2024;2025", "26;24;25", "31.12.2025;31.12.2024;30.06.2025"]
+)
+def test_of_several_years_the_latest_that_has_a_value_is_read(headers):
+    header = ";".join(f"Stand {each}" for each in headers.split(";"))
+    content = f"Målernr;Adresse;{header}\n1;Vei 1;400;100;250\n2;Vei 2;;100;250".encode()
+
+    assert [each.reading for each in read_all(content)] == [400, 250]
+
+
+def test_the_rows_of_a_meter_are_sent_together():
+    rows = [f"{n};Vei {n}" for n in (*range(1, 1500), "001")]
+    file = read_meter_file((HEADER + "\n".join(rows)).encode(), TableOptions(), "nb")
+
+    assert [({2, 1501} <= batch.keys(), len(batch)) for batch in file.batches] == [
+        (True, 1000),
+        (False, 500),
+    ]
+
+
+def test_a_number_keeps_the_zeros_that_its_cell_shows():
+    book, file = openpyxl.Workbook(), io.BytesIO()
+    book.active.append(["Målernummer", "Adresse"])
+    book.active.append([710053, "Vei 1"])
+    book.active["A2"].number_format = "00000000"
+    book.save(file)
+
+    assert read(file.getvalue()).number == "00710053"

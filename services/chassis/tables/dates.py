@@ -1,13 +1,12 @@
-"""Parse the dates of a legacy file. Numeric dates are day first, unless the year comes first."""
+"""Parse the dates of an import file. Numeric dates are day first, unless the year comes first."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from datetime import date, datetime
 
-from services.cases.contract.types.legacy_cases import LegacyColumn
 from services.chassis.clock import OSLO
 
 EARLIEST = date(1900, 1, 1)
@@ -38,6 +37,15 @@ _FORMATS = (
     re.compile(r"(?P<year>(?:19|20)\d\d)(?P<month>\d\d)(?P<day>\d\d)" + _TIME),
     re.compile(r"(?P<day>\d\d)(?P<month>\d\d)(?P<year>(?:19|20)\d\d)" + _TIME),
 )
+_DECEMBER = 12
+_LIMIT = r"(?:0?1[-./]0?[12]|3[01][-./]12|12[-./]3[01])"
+_NO_YEAR = r"(?:000[01]|1753|1800|1899|1900|1901|2099|2100|2199|2999|3000|4712|9999)"
+_STAND_IN = re.compile(
+    rf"(?:{_LIMIT}[-./]?{_NO_YEAR}|{_NO_YEAR}[-./]?(?:{_LIMIT}|0101|1231)|0{{1,2}}[-./]0?[01][-./]1900"
+    rf"|0?1[-./]0?1[-./]1970|1970-01-01|[9./-]{{6,10}}|[0:./ \N{{EN DASH}}-]+){_TIME}"
+    r"|nei|no|n|false|usann|null|none|n/a|#n/a|ingen|ukjent"
+)
+"""The first and last dates of databases and spreadsheets, zeros, and words for nothing."""
 
 
 def read_date(written: str) -> date | None:
@@ -62,22 +70,24 @@ def _candidate_dates(written: str) -> Iterator[date]:
             yield date(year, MONTHS.get(found["month"]) or int(found["month"]), int(found["day"]))
 
 
-def find_month_first(
-    rows: Iterable[tuple[int, Mapping[LegacyColumn, str]]],
-) -> tuple[int, str] | None:
+def is_stand_in(written: str) -> bool:
+    """Return whether a date cell stands for no date, as `31.12.9999`, `00.00.0000` and `Nei` do."""
+    return bool(_STAND_IN.fullmatch(written[:MAX_LENGTH].lower()))
+
+
+def find_month_first(dates: Iterable[tuple[int, str]]) -> tuple[int, str] | None:
     """Return the line and text of a month-first date such as 3/25/2024, unless another date in the
     file can only be day first.
 
     In a month-first file, 3/1/2024 would silently be read as 3 January.
     """
     month_first = None
-    for line, cells in rows:
-        for written in (cells.get("received", ""), cells.get("ended", "")):
-            found = _DAY_FIRST.fullmatch(written[:MAX_LENGTH].lower())
-            if found is None or "." in written[: found.start("year")]:
-                continue
-            if int(found["day"]) not in MONTHS.values():
-                return None
-            if int(found["month"]) > max(MONTHS.values()):
-                month_first = month_first or (line, written)
+    for line, written in dates:
+        found = _DAY_FIRST.fullmatch(written[:MAX_LENGTH].lower())
+        if found is None or "." in written[: found.start("year")]:
+            continue
+        if int(found["day"]) > _DECEMBER:
+            return None
+        if int(found["month"]) > _DECEMBER:
+            month_first = month_first or (line, written)
     return month_first

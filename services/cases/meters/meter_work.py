@@ -1,0 +1,111 @@
+"""Adding to, or correcting, the meter work of a case after it has been accepted."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.case import records
+from services.cases.case.guarded import GuardedCase
+from services.cases.case.locked import LockedCase
+from services.cases.catalogue.receipt import format_answer
+from services.cases.catalogue.warnings import NEW_METER, OLD_METER
+from services.cases.contract.errors import ActionNotOpen
+from services.cases.contract.events.meters import MeterWorkReported
+from services.cases.contract.operations.meters import EDITOR_ROLES, ReportMeterWork
+from services.cases.contract.readers import FIRM_WRITERS
+from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.meters import MeterWork, MeterWorkField
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.references import APPROVED
+from services.cases.meters import swaps
+from services.cases.meters.model import MeterJob
+from services.cases.meters.warnings import about_meters
+from services.cases.store import access, submissions
+from services.chassis.messages import FieldError, InvalidRequest
+
+DONE_ON: Texts = {"nb": "Utført", "nn": "Utført", "en": "Done on"}
+
+
+def view(case: GuardedCase) -> MeterWork | None:
+    """Return what the actor may send. A firm can only add the new meter, if that is missing."""
+    row, actor, asked = case.row, case.actor, swaps.asked_fields(case)
+    if not asked or row.work_status not in {*APPROVED, "closed"}:
+        return None
+    missing = swaps.missing_answers(case)
+    if case.by_firm:
+        is_applicant = access.access_level_of(row, actor) == "applicant"
+        may_add = is_applicant and actor.has(*FIRM_WRITERS) and NEW_METER in missing
+        asked = [name for name in asked if may_add and name in swaps.NEW]
+    if not asked or not (case.by_firm or actor.has(*EDITOR_ROLES)):
+        return None
+    job = case.work.session.get(MeterJob, row.id) if row.work_status == "closed" else None
+    if row.work_status == "closed" and not (job and (job.is_waiting or not case.by_firm)):
+        return None
+    form = row.form_for(actor)
+    values: dict[MeterWorkField, str] = {
+        name: str(form.get(name, "")).removesuffix(".0") for name in asked
+    }
+    if job and not case.by_firm:
+        values["done_on"] = str(job.done_on or "")
+    return MeterWork(
+        values=values,
+        missing=job.missing if job else missing,
+        is_waiting=bool(job and job.is_waiting),
+    )
+
+
+def report(case: LockedCase, request: ReportMeterWork) -> None:
+    """Store the answers in the form and the journal, and bring a finished job's line up to date."""
+    row, allowed = case.row, view(case)
+    given = request.model_dump(exclude={"case_id", "sure"}, exclude_none=True)
+    if allowed is None or given.keys() - allowed.values.keys():
+        raise ActionNotOpen(action="report_meter_work", status=row.status, reason="status")
+    job, done_on = case.work.session.get(MeterJob, row.id), given.pop("done_on", None)
+    if done_on and done_on > local_day(case.work.now):
+        raise InvalidRequest(errors=[FieldError(field="done_on", code="meter_date_ahead")])
+    rows = _answer(
+        case,
+        {k: v for k, v in case.type.normalise(given).items() if v is not None},
+        sure=request.sure,
+    )
+    if job and done_on and done_on != job.done_on:
+        rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
+        job.done_on = done_on
+    if job:
+        swaps.settle(case, job)
+    missing = job.missing if job else swaps.missing_answers(case)
+    if (job or case.by_firm) and (
+        errors := [FieldError(field=x, code="missing") for x in missing if x in allowed.values]
+    ):
+        raise InvalidRequest(errors=errors)
+    if rows:
+        step = case.note("report_meter_work", {})
+        record = records.of_step(
+            step, rows=rows, subject="supplement" if case.by_firm else "correct_registration"
+        )
+        case.emit(MeterWorkReported, record=record)
+
+
+def _answer(case: LockedCase, answers: dict[str, Any], *, sure: bool) -> list[records.Row]:
+    """Change the form, and return a row for the journal for each changed answer."""
+    row, before = case.row, case.row.form
+    changed = {name: value for name, value in answers.items() if value != before.get(name)}
+    if not changed:
+        return []
+    kind = {}
+    if swaps.KIND in case.type.fields and swaps.KIND not in before:
+        has_old, has_new = OLD_METER in answers, NEW_METER in answers
+        kind = {swaps.KIND: "replace" if has_old and has_new else "remove" if has_old else "new"}
+    case.set_form(case.type.visible(before | case.type.normalise(kind) | changed))
+    doubts = [x for x in about_meters(case) if x.field in changed and not sure]
+    if doubts:
+        errors = [FieldError(field="sure", code=x.code, facts={"value": x.value}) for x in doubts]
+        raise InvalidRequest(errors=errors)
+    submissions.add(case.work, row, corrects=not case.by_firm)
+    if row.withheld and row.withheld.answers:
+        row.withheld = row.withheld.with_answers(changed)
+    fields = case.type.fields
+    return [
+        records.row(fields[x].label, format_answer(fields[x], value, {}, "nb"))
+        for x, value in changed.items()
+    ]

@@ -1,0 +1,146 @@
+"""Validation of the rows of a meter file."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import lru_cache
+from typing import NoReturn
+
+from services.cases.contract.types.meters import MeterFactKind, meter_key
+from services.cases.meters.rules import Fact, Place, street_of
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.norway.numbers import AmbiguousNumber
+from services.chassis.norway.places import CadastralNumber, parse, with_flat
+from services.chassis.tables.dates import is_stand_in, read_date
+from services.chassis.tables.numbers import read_number
+
+MAX_NUMBER, MAX_READING = 40, 10**9
+_ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+|\d[.,]\d+E\d+", re.IGNORECASE)
+"""A long number that a spreadsheet has turned into scientific notation."""
+_WHOLE = re.compile(r"(\d{1,40})(?:[.,]00?)?")
+_HYPHENATED = re.compile(r"\d{1,5} ?- ?\d{1,5}")
+_POST_BOX = ("postboks", "pb", "boks")
+_NOTHING = ("", "-", "\N{EN DASH}")
+
+
+@dataclass(frozen=True)
+class RowReader:
+    """Reads the rows of one file."""
+
+    today: date
+    municipalities: Collection[str]
+    """Those that the utility serves; empty if it has named none."""
+    decimal_mark: str
+    kind: MeterFactKind = "imported"
+
+    def read(self, row: Mapping[str, str]) -> Fact:
+        """Raises InvalidRequest with the first faulty cell."""
+        number = _whole(" ".join(row.get("number", "").split()).lstrip("'"))
+        if _ROUNDED.fullmatch(number):
+            _refuse("number", "meter_number_rounded")
+        if not (key := meter_key(number)) or len(number) > MAX_NUMBER or not number.isprintable():
+            _refuse("number", "meter_number_invalid")
+        place, reading = self._place(row), self._reading(row.get("reading", ""))
+        read_on, removed_on = self._day(row, "read_on"), self._day(row, "removed_on")
+        if read_on and removed_on and read_on > removed_on + timedelta(days=366):
+            _refuse("removed_on", "meter_removed_before_read")
+        return Fact(key, number, self.kind, place, reading, read_on, removed_on, self.today)
+
+    def _place(self, row: Mapping[str, str]) -> Place:
+        address = _address(row)
+        place = Place(*_plot(row), address)
+        if not place.plot and "/" in address and isinstance(parse(address), CadastralNumber):
+            place = Place(*_plot({**row, "gnr": address}), "")  # a house without a street address
+        if not (place.plot or street_of(address).houses):
+            _refuse("address", "meter_house_missing" if address else "meter_place_missing")
+        if place.kommunenr and self.municipalities and place.kommunenr not in self.municipalities:
+            _refuse("kommunenr", "meter_municipality", number=place.kommunenr)
+        return place
+
+    def _reading(self, written: str) -> float | None:
+        if written in _NOTHING:
+            return None
+        try:
+            value = read_number(written, self.decimal_mark)
+        except AmbiguousNumber:
+            _refuse("reading", "number_ambiguous")
+        except ValueError:
+            _refuse("reading", "number_invalid")
+        return value if 0 <= value < MAX_READING else _refuse("reading", "number_invalid")
+
+    def _day(self, row: Mapping[str, str], field: str) -> date | None:
+        is_date, day = _date_in(row.get(field, ""))
+        if not is_date:
+            _refuse(field, "meter_date_invalid")
+        return _refuse(field, "meter_date_ahead") if day and day > self.today else day
+
+
+@lru_cache(maxsize=4096)
+def _date_in(written: str) -> tuple[bool, date | None]:
+    if not written or is_stand_in(written):
+        return True, None
+    day = read_date(written)
+    return day is not None, day
+
+
+def _address(row: Mapping[str, str]) -> str:
+    """Join the columns of an address. The first may already have what the others say."""
+    address = ", ".join(" ".join(line.split()) for line in row.get("address", "").splitlines())
+    if not address.isprintable() or street_of(address).street_key in _POST_BOX:
+        return ""
+    house, letter, flat = (_cell(row, name) for name in ("house", "letter", "flat"))
+    if house and street_of(address).number is None:
+        address = f"{address} {house}"
+    elif house and street_of(f"gate {house}").number != street_of(address).number:
+        _refuse("house", "meter_columns_differ")
+    named = street_of(address)
+    if letter and not named.letter and named.number is not None:
+        street, number, rest = address.partition(f" {named.number}")
+        address = street + number + letter + rest
+    elif letter and named.letter not in ("", letter.lower()):
+        _refuse("letter", "meter_columns_differ")
+    if flat and not named.flat:
+        flat = street_of(flat).flat or f"leil. {flat}"
+        return with_flat(address, flat) or flat
+    return address
+
+
+def _plot(row: Mapping[str, str]) -> tuple[str, str, int, int]:
+    """Return the municipality, `gnr/bnr`, fnr and snr, from one column or from several."""
+    parts = {name: _cell(row, name) for name in ("kommunenr", "gnr", "bnr", "fnr", "snr")}
+    if parts["gnr"] and not parts["gnr"].isdecimal():
+        whole = parts["gnr"]
+        found = parse(whole.replace("-", "/") if _HYPHENATED.fullmatch(whole) else whole)
+        if not isinstance(found, CadastralNumber):
+            _refuse("gnr", "meter_place_missing")
+        parts["gnr"] = ""
+        for name, value in vars(found).items():
+            if value and parts[name] and parts[name].lstrip("0") != str(value).lstrip("0"):
+                _refuse(name, "meter_columns_differ")
+            parts[name] = parts[name] or str(value or "")
+    for name, value in parts.items():
+        if value and not (value.isdecimal() and len(value) <= len("99999")):
+            _refuse(name, "number_invalid")
+    kommunenr, *numbers = parts.values()
+    gnr, bnr, fnr, snr = (int(each or 0) for each in numbers)
+    if bool(gnr) != bool(bnr):
+        _refuse("gnr", "meter_place_missing")
+    return kommunenr and kommunenr.zfill(4), f"{gnr}/{bnr}" if gnr else "", fnr, snr
+
+
+def _cell(row: Mapping[str, str], name: str) -> str:
+    written = row.get(name, "")
+    return "" if written in _NOTHING or not written.strip("0.,") else _whole(written)
+
+
+def _whole(written: str) -> str:
+    """Remove the decimals that an export adds to an integer."""
+    found = None if written.isdecimal() else _WHOLE.fullmatch(written)
+    return found[1] if found else written
+
+
+def _refuse(field: str, code: str, **facts: str) -> NoReturn:
+    raise InvalidRequest(errors=[FieldError(field=field, code=code, facts=facts)])

@@ -1,0 +1,94 @@
+"""The register as staff read it: search, a property's meters and a meter's history."""
+
+from __future__ import annotations
+
+from sqlalchemy import false, or_, select
+from sqlalchemy.orm import Session
+
+from services.cases.contract.errors import MeterNotFound
+from services.cases.contract.operations.meters import MAX_PAGE, ListMeters, ListPropertyMeters
+from services.cases.contract.types.meters import (
+    MeterFactView,
+    MeterHistory,
+    MeterPage,
+    MeterPlace,
+    MeterView,
+    meter_key,
+)
+from services.cases.meters import register
+from services.cases.meters.model import MeterFact, MeterFlag
+from services.cases.meters.rules import Meter, Place, derive, street_of
+from services.cases.model import Case
+from services.chassis.norway.places import CadastralNumber, StreetAddress, parse
+
+
+def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
+    """Return a page of meters. A search for one house is not paged."""
+    typed, part = parse(wanted.q), meter_key(wanted.q)
+    keys = select(MeterFact.key).where(MeterFact.utility == utility, MeterFact.key > wanted.cursor)
+    if isinstance(typed, CadastralNumber):
+        keys = keys.where(MeterFact.plot == f"{typed.gnr}/{typed.bnr}")
+    elif typed:
+        by_street = MeterFact.street.contains(typed.street_key) if typed.street else false()
+        keys = keys.where(or_(by_street, MeterFact.key.contains(part) if part else false()))
+    if wanted.conflicts:
+        flagged = select(MeterFlag.key).filter_by(utility=utility, has_conflict=True)
+        keys = keys.where(MeterFact.key.in_(flagged))
+    is_house = isinstance(typed, StreetAddress) and bool(typed.houses)
+    limit = MAX_PAGE if is_house else wanted.limit
+    found = register.list_meters(
+        session, utility, keys.distinct().order_by(MeterFact.key).limit(limit)
+    )
+    items = [_view(x) for x in found if (part and part in x.key) or _is_match(typed, x.place)]
+    return MeterPage(items=items, next=found[-1].key if len(found) == limit else None)
+
+
+def _is_match(typed: CadastralNumber | StreetAddress | None, place: Place) -> bool:
+    """Return whether a meter is now where one of its facts was found."""
+    if isinstance(typed, CadastralNumber):
+        return place.plot == f"{typed.gnr}/{typed.bnr}" and typed.fnr in (0, place.fnr)
+    if typed is None:
+        return True
+    address = street_of(place.address)
+    numbers = {house.rstrip("abcdefghijklmnopqrstuvwxyz") for house in address.houses}
+    is_house = not typed.houses or bool(typed.houses & (address.houses | numbers))
+    return typed.street_key in address.street_key and is_house and not typed.is_other_flat(address)
+
+
+def on_property(session: Session, utility: str, wanted: ListPropertyMeters) -> MeterPage:
+    plot = Place(wanted.kommunenr, f"{wanted.gnr}/{wanted.bnr}", 0, 0, "")
+    houses = [plot._replace(address=each.partition(",")[0]) for each in wanted.addresses]
+    there = (
+        each
+        for each in register.list_near(session, utility, [plot, *houses])
+        if any(map(each.place.may_be, houses)) or each.place._replace(fnr=0).may_be(plot)
+    )
+    return MeterPage(items=list(map(_view, there)))
+
+
+def history(session: Session, utility: str, number: str) -> MeterHistory:
+    """Raises MeterNotFound."""
+    key = meter_key(number)
+    facts = register.facts_of(session, utility, [key]).get(key)
+    if not facts:
+        raise MeterNotFound
+    of_case = (Case.utility == utility) & (Case.number == MeterFact.case_number)
+    rows = (
+        select(*MeterFact.__table__.c, Case.id.label("case_id"))
+        .outerjoin(Case, of_case)
+        .where(MeterFact.utility == utility, MeterFact.key == key)
+        .order_by(MeterFact.id.desc())
+    )
+    listed = [
+        MeterFactView(
+            fact_id=row["id"],
+            place=MeterPlace(**{name: row[name] for name in Place._fields}),
+            **{name: row[name] for name in MeterFactView.model_fields.keys() & row.keys()},
+        )
+        for row in session.execute(rows).mappings()
+    ]
+    return MeterHistory(meter=_view(derive(facts)), facts=listed)
+
+
+def _view(meter: Meter) -> MeterView:
+    return MeterView.model_validate(meter._asdict() | {"place": meter.place._asdict()})

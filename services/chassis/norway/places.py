@@ -1,0 +1,192 @@
+"""The parser of typed places: a street address, or a cadastral number.
+
+Kartverket's search matches whole words or prefixes. It expands no abbreviations, indexes `7A` as
+one word and reads `/` as a space, so the text is normalised here.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from dataclasses import dataclass
+from itertools import chain
+
+from services.chassis.norway.streets import street_stem
+
+_LABEL = re.compile(
+    r"(?<![^\W\d])(?:(?:gb|[gbfsk]\.? ?|(?:g[aå]rds|bruks|feste|seksjons|kommune|matrikkel) ?)"
+    r"(?:nr|nummer)|matrikkel|g[aå]rds- og)(?![^\W\d])[.:/ ]{0,4}"
+)
+"""A label of a cadastral number or of one of its parts: `gbnr.`, `gnr/`, `bruksnummer:`."""
+_PARTS = {"k": "kommunenr", "g": "gnr", "b": "bnr", "f": "fnr", "s": "snr"}
+_LABELLED = re.compile(rf"({_LABEL.pattern})(\d{{1,5}})(?!\d| ?[-/] ?\d)")
+_CADASTRAL = re.compile(
+    r"(?:[^\d,]{1,60}, ?)?"  # a farm's name, as in "Brønnsgården, 305/1"
+    r"(?:(?P<kommunenr>\d{4})(?: ?- ?| |/(?=\d{1,5}/)))?"
+    r"(?P<gnr>\d{1,5}) ?/ ?(?P<bnr>\d{1,5})(?:/(?P<fnr>\d{1,5}))?(?:/(?P<snr>\d{1,5}))?[/.]?"
+    r"(?:,? [^\d]{1,60})?"  # a municipality's name
+)
+_EXTRA_WORDS = re.compile(
+    r"[, ](?:norge|noreg|norway|kommune)\b(?! ?\d)|\b(?:(?:hus)?nr|nummer)(?=[.: ]{0,2}\d)"
+    r"|\bno?-(?=\d{4})|\b\d{1,2}\.? ?(?:etg|etasje)\b"
+    r"|\b(?:oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)"
+)
+"""The country, `nr.`, a floor, an entrance or a remark, none of which the register has."""
+_FLAT_LABEL = r"\b(?:leil|leilighet|leilegheit|bolignr|bruksenhet)(?:[. ]{0,2}nr)?[.: ]{0,2}"
+_FLAT = re.compile(
+    rf"(?:{_FLAT_LABEL}|(?<![^\W\d]))([hukl])(?:[ -](?=[01]\d{{3}}(?! ?[^\W\d])))?(\d{{4}})\b"
+    rf"|{_FLAT_LABEL}(\d{{1,4}}[a-z]?|(?<=[. ])[a-z]\d{{0,3}})\b"
+)
+"""A dwelling number (bolignummer) such as H0101, or a building's own number of a flat."""
+_HOUSE_END = re.compile(r"\d(?: ?[a-z]\b)?")
+_MORE_HOUSE = re.compile(r" ?([-–/+&]|og |til |,(?= ?\d)) ?(\d{1,3}|(?=[a-z]\b)) ?([a-z]?)\b")
+"""A further house in `12-14`, `7A-C` or `2, 4 og 6`."""
+_TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?|,")
+_NOT_A_STREET = frozenset({"bygg", "blokk", "hus", "inngang", "seksjon", "postboks", "pb"})
+_POSTCODE_DIGITS = 4
+_MAX_HOUSES = 50
+
+
+@dataclass(frozen=True)
+class CadastralNumber:
+    """A typed cadastral number; `kommunenr` is None if it was left out."""
+
+    kommunenr: str | None
+    gnr: int
+    bnr: int
+    fnr: int = 0
+    snr: int = 0
+
+
+@dataclass(frozen=True)
+class StreetAddress:
+    """A typed address, in lower case and with the street name's endings reduced to prefixes."""
+
+    street: tuple[str, ...]
+    number: int | None = None
+    letter: str = ""
+    town: tuple[str, ...] = ()
+    """The other words: postcode, town, municipality, or the name of a farm or building."""
+    houses: frozenset[str] = frozenset()
+    """Every house that is named, such as `7a`. Empty if there is none, or a range is unclear."""
+    is_range: bool = False
+    """Whether more houses were named. They may be on other properties, so the user must choose."""
+    flat: str = ""
+    """`H0402` or `leil. 3`."""
+
+    @property
+    def street_key(self) -> str:
+        """The street's name in one spelling, whether it was typed in one word or in several."""
+        return "".join(self.street)
+
+    @property
+    def terms(self) -> str:
+        """The words as Kartverket's `sok` parameter, each matched as a prefix unless a number."""
+        words = (*self.street, *self.town)
+        return " ".join(word if word[0].isdecimal() else f"{word}*" for word in words)
+
+    def is_same_house(self, other: StreetAddress) -> bool:
+        """Return whether both name the same street, house number and letter."""
+        return not (self.is_range or other.is_range) and self.shares_house(other)
+
+    def shares_house(self, other: StreetAddress) -> bool:
+        """Return whether some house is in both addresses."""
+        return self.street_key == other.street_key and bool(self.houses & other.houses)
+
+    def is_other_flat(self, other: StreetAddress) -> bool:
+        """Return whether both name a flat, and not the same one. `leil. 402` is H0402."""
+        own, its = (x.flat.removeprefix("leil. ").lstrip("H0") for x in (self, other))
+        return bool(own and its) and own != its
+
+
+def parse(typed: str) -> CadastralNumber | StreetAddress | None:
+    """Return what the text names; None if it has no letters or digits."""
+    text = _normalised(typed)
+    parts = {_PARTS.get(label[0], ""): number for label, number in _LABELLED.findall(text)}
+    if found := _CADASTRAL.fullmatch(_LABEL.sub("", _LABELLED.sub("", text)).strip(" ,")):
+        parts |= {name: value for name, value in found.groupdict().items() if value}
+    if parts.keys() >= {"gnr", "bnr"}:
+        numbers = (int(parts.get(name, 0)) for name in ("gnr", "bnr", "fnr", "snr"))
+        return CadastralNumber(parts.get("kommunenr"), *numbers)
+    address = parse_street(typed)
+    return address if address.street or address.number is not None else None
+
+
+def parse_street(typed: str) -> StreetAddress:
+    """Split an address at its house number, which is the first number that follows a word."""
+    text, flat = _normalised(typed), ""
+    if found := _FLAT.search(text):
+        flat = f"leil. {found[3].upper()}" if found[3] else f"{found[1].upper()}{found[2]}"
+    text, more = _cut_more_houses(_EXTRA_WORDS.sub(" ", _FLAT.sub(" ", text)))
+    before, tokens = _from_street(_TOKEN.findall(text))
+    if len(tokens) == 2 and _is_house_number(tokens[0]) and _is_letter(tokens[1]):
+        return StreetAddress((), int(tokens[0]), tokens[1], flat=flat)
+    at = _house_number_in(tokens) or len(tokens)
+    if tokens[at + 1 : at + 2] and tokens[at + 1].isdecimal():  # a street named "Gate 1"
+        at += len(tokens[at + 1]) < _POSTCODE_DIGITS
+    street, rest = tuple(map(street_stem, tokens[:at])), tokens[at + 1 :]
+    if at == len(tokens):
+        return StreetAddress(street, flat=flat)
+    number, letter = int(tokens[at]), rest.pop(0) if rest and _is_letter(rest[0]) else ""
+    houses = _houses(number, letter, more)
+    return StreetAddress(street, number, letter, (*before, *rest), houses, bool(more), flat)
+
+
+def with_flat(address: str, flat: str) -> str:
+    """Add a flat to a street address. The comma sets it apart, as it does a town."""
+    return f"{address}, {flat}" if address and flat else address
+
+
+def _normalised(typed: str) -> str:
+    return " ".join(unicodedata.normalize("NFC", typed).lower().replace("\n", ", ").split())
+
+
+def _cut_more_houses(text: str) -> tuple[str, list[tuple[str, ...]]]:
+    """Return the text with only the first house of a range, and the parts of the others."""
+    for first in _HOUSE_END.finditer(text):
+        more, end = [], first.end()
+        while found := _MORE_HOUSE.match(text, end):
+            more.append(found.groups())
+            end = found.end()
+        if more:
+            return f"{text[: first.end()]} {text[end:]}", more
+    return text, []
+
+
+def _from_street(tokens: list[str]) -> tuple[list[str], list[str]]:
+    """Split off a name before the street, as in `Solgløtt borettslag, Einerlia 16`."""
+    if "," not in tokens:
+        return [], tokens
+    parts = [each.split() for each in " ".join(tokens).split(",")]
+    streets = (n for n, x in enumerate(parts) if _house_number_in(x) and x[0] not in _NOT_A_STREET)
+    at = next(streets, 0)
+    return list(chain(*parts[:at])), list(chain(*parts[at:]))
+
+
+def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[str]:
+    """Expand `2-6` to one side of the street, and `7A-C` to its letters."""
+    houses = {f"{number}{letter}"}
+    for joint, digits, last_letter in more:
+        last = int(digits or number)
+        if not number <= last <= number + 2 * _MAX_HOUSES:  # `12-3` may be a flat
+            return frozenset()
+        if joint in ("-", "–", "til ") and last > number:
+            houses.update(map(str, range(number, last, 2 - (last - number) % 2)[1:]))
+        elif joint in ("-", "–", "til ") and letter and last_letter:
+            houses.update(f"{number}{chr(x)}" for x in range(ord(letter), ord(last_letter)))
+        number, letter = last, last_letter
+        houses.add(f"{number}{letter}")
+    return frozenset(houses)
+
+
+def _house_number_in(tokens: list[str]) -> int:
+    """Return the position of the house number, or 0 if there is none."""
+    return next((at for at, token in enumerate(tokens) if at and _is_house_number(token)), 0)
+
+
+def _is_house_number(token: str) -> bool:
+    return token.isdecimal() and len(token) <= _POSTCODE_DIGITS
+
+
+def _is_letter(token: str) -> bool:
+    return len(token) == 1 and token.isalpha()

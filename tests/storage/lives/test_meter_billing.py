@@ -1,0 +1,178 @@
+"""Every finished job reaches billing and the register, in any order. See docs/meters.md."""
+
+from __future__ import annotations
+
+import io
+from collections import Counter
+from itertools import count
+
+import openpyxl
+import pytest
+from hypothesis import HealthCheck, given, settings
+from hypothesis import strategies as st
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
+from services.cases.contract.operations.meters import (
+    DismissMeterJob,
+    ExportMeterSwaps,
+    GetMeterOverview,
+    ListMeters,
+    ListMeterSwaps,
+    ListWaitingMeterJobs,
+    ReportMeterWork,
+)
+from services.cases.contract.operations.parties import TransferCase
+from services.identity.contract.operations.utilities import SetModules
+from tests.storage.cases.meter_forms import swap
+from tests.storage.lives.other_cases import PLACE, days
+from tests.storage.lives.test_meters import ROW, load, look_up
+from tests.storage.lives.town import ORGNRS
+
+JOBS = ((1, 2, 40), (2, 3, 30), (1, 2, 40), (3, 4, 30), (4, None, 20), (None, 5, 10))
+"""Old meter, new meter and days ago. One swap is reported twice, and two share a day."""
+FILES = ((1, 60), (1, None), (2, 35))
+"""A meter, and how many days ago it was read."""
+STEPS = [*(("job", n) for n in range(len(JOBS))), *(("file", x) for x in FILES), ("module", None)]
+houses = count(1)
+
+
+def on_paper(life, old="1000", new="1001", ago=5, **more):
+    kind = "replace" if old and new else "remove" if old else "new"
+    answers = {"old_meter_number": old, "old_meter_reading": 600, "new_meter_number": new}
+    answers |= {"meter_work": kind, "fitted_on": str(days(-ago)), **more}
+    return life.others.register("VMAL", **{k: v for k, v in answers.items() if v})
+
+
+def accept(life, case):
+    return life.others.call(AcceptNotice(case_id=case.case_id, sure=True))
+
+
+def billed(life, case):
+    """Return the case's lines that no later line reverses."""
+    lines = life.call("staff", ListMeterSwaps(case_id=case.case_id)).items
+    reversed_ids = {each.reverses for each in lines}
+    return [x for x in lines if not x.reverses and x.swap_id not in reversed_ids]
+
+
+def waiting(life):
+    return {x.number: x.missing for x in life.call("staff", ListWaitingMeterJobs()).items}
+
+
+class House:
+    """One address with the meters and jobs above, apart from those of other examples."""
+
+    def __init__(self, life):
+        self.life, self.accepted, self.is_off = life, set(), False
+        self.place = PLACE | {"bnr": (n := next(houses)), "address": f"Lia {n}"}
+        self.number = lambda meter: meter and f"{n}0{meter}"
+        self.cases = [
+            on_paper(life, self.number(old), self.number(new), ago, properties=[self.place])
+            for old, new, ago in JOBS
+        ]
+
+    def job(self, n):
+        case, (_, new, ago) = self.cases[n], JOBS[n]
+        self.accepted ^= {n}
+        if n not in self.accepted:
+            self.life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
+        elif accept(self.life, case) and not new:
+            self.life.others.call(CloseCase(case_id=case.case_id, sure=True))
+            self.life.others.call(ReportMeterWork(case_id=case.case_id, done_on=days(-ago)))
+
+    def file(self, row):
+        if self.is_off:
+            self.module(None)
+        meter, ago = row
+        read = {"reading": "500", "read_on": str(days(-ago))} if ago else {}
+        load(self.life, {"number": self.number(meter), "address": self.place["address"], **read})
+
+    def module(self, _):
+        self.is_off = not self.is_off
+        self.life.others.call(SetModules(off=["meters"] if self.is_off else []))
+
+
+@pytest.mark.slow
+@settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck))
+@given(steps=st.lists(st.sampled_from(STEPS), max_size=12), rest=st.permutations(STEPS))
+def test_the_register_depends_on_what_is_accepted_and_not_on_the_order(life, steps, rest):
+    house = House(life)
+    for name, what in (*steps, *rest):
+        getattr(house, name)(what)
+    if house.is_off:
+        house.module(None)
+
+    accepted = [JOBS[n] for n in house.accepted]
+    in_use = {1, 2, *(new for _, new, _ in accepted)} - {None, *(old for old, _, _ in accepted)}
+    found = life.call("staff", ListMeters(q=house.place["address"])).items
+    registered = {x.number for x in found if not x.removed_on}
+    assert registered == set(map(house.number, in_use))
+    lines = [line for case in house.cases for line in billed(life, case)]
+    assert Counter(x.case_number for x in lines) == Counter(
+        house.cases[n].number for n in house.accepted
+    )
+    fitted, removed = ({getattr(x, name) for x in lines} for name in ("new_number", "old_number"))
+    assert registered == {house.number(1), house.number(2), *fitted} - removed - {""}
+    everything = life.call("staff", ListMeters(limit=5000)).items
+    assert life.call("staff", GetMeterOverview()).meters == sum(
+        not x.removed_on for x in everything
+    )
+
+
+def test_accepting_a_finished_swap_on_paper_bills_it_also_after_a_firm_is_attached(life):
+    case = on_paper(life)
+    life.others.call(TransferCase(case_id=case.case_id, orgnr=ORGNRS["a"], reason="Rørlegger"))
+
+    assert accept(life, case).status == "closed"
+    assert [(x.old_number, x.new_number, x.done_on) for x in billed(life, case)] == [
+        ("1000", "1001", days(-5))
+    ]
+
+
+def test_a_firm_sends_the_new_number_after_the_case_has_closed(life):
+    load(life, ROW)
+    case = life.town.submit("VMAL", **swap("1000", None, properties=[PLACE]))
+    accept(life, case)
+    life.others.call(CloseCase(case_id=case.case_id, sure=True))
+    assert (billed(life, case), waiting(life)) == ([], {case.number: ["new_meter_number"]})
+    assert case.number in life.town.shown("/malere")
+    assert "Nummeret på den nye måleren mangler" in life.town.shown(f"/saker/{case.case_id}", "a")
+
+    life.others.call(ReportMeterWork(case_id=case.case_id, new_meter_number="00551"), "a")
+    assert ([x.new_number for x in billed(life, case)], waiting(life)) == (["00551"], {})
+    assert look_up(life) == "00551"
+    assert "00551" in life.town.read(life.others.entries(case)[-1])
+    with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
+        life.call("a", ReportMeterWork(case_id=case.case_id, new_meter_number="552"))
+
+
+def test_a_job_without_answers_is_listed_until_staff_complete_or_dismiss_it(life):
+    cases = [life.others.register("VMAL") for _ in range(2)]
+    for case in cases:
+        accept(life, case)
+        life.others.call(CloseCase(case_id=case.case_id, sure=True))
+    assert len(waiting(life)) == 2
+
+    removal = {"old_meter_number": "1000", "old_meter_reading": "12,5", "done_on": str(days(-1))}
+    life.town.post(f"/saker/{cases[0].case_id}/maler", removal)
+    life.others.call(DismissMeterJob(case_id=cases[1].case_id))
+    assert [[(x.old_reading, x.new_number) for x in billed(life, case)] for case in cases] == [
+        [(12.5, "")],
+        [],
+    ]
+    assert waiting(life) == {}
+
+
+def test_a_mistyped_number_leaves_the_neighbours_meter_and_its_correction_replaces_the_line(life):
+    load(life, ROW, {"number": "1001", "address": "Storgata 3"})
+    accept(life, case := on_paper(life))
+    assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1001")
+    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1001"]
+
+    life.others.call(ReportMeterWork(case_id=case.case_id, new_meter_number="0001002"))
+    assert (look_up(life), life.call("staff", ListMeters(conflicts=True)).items) == ("0001002", [])
+    life.call("staff", ExportMeterSwaps())
+    content = life.town.get("staff", "/api/v1/operator/meter-exports/1.xlsx").content
+    header, *rows = openpyxl.load_workbook(io.BytesIO(content)).active.values
+    lines = [(row[0], row[header.index("Ny måler")]) for row in rows]
+    assert lines == [("Bytte", "1001"), ("ANGRET, gjelder ikke", "1001"), ("Bytte", "0001002")]

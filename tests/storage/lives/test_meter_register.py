@@ -1,0 +1,142 @@
+"""Importing meters, and reading and correcting the register. See docs/meters.md."""
+
+from __future__ import annotations
+
+import io
+from pathlib import Path
+
+import openpyxl
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.meters import CorrectMeter, GetMeter, ListMeters
+from services.cases.contract.operations.zones import SetZone
+from tests.storage.lives.test_meters import ROW, load, look_up
+
+SAMPLES = Path(__file__).parents[2] / "support" / "samples"
+
+
+def upload(life, content):
+    """Import a file as the administrator, and return the answer."""
+    if isinstance(content, str):
+        content = (SAMPLES / f"meters-{content}").read_bytes()
+    return life.town.post("/api/v1/operator/meters/import?dry_run=false", content).json()
+
+
+def register(life, q=""):
+    return {x.number: x for x in life.call("staff", ListMeters(q=q)).items}
+
+
+@pytest.mark.parametrize(
+    ("sample", "place", "number"),
+    [
+        ("address.csv", {"address": "Lyngbakken 24"}, None),
+        ("address.csv", {"address": "Lyngbakken 4"}, "71000010"),
+        ("address.csv", {"address": "Einerlia 12B", "gnr": 903, "bnr": 1}, "71000012"),
+        ("address.csv", {"address": "Einerlia 14", "gnr": 903, "bnr": 2}, "71000013"),
+        ("address.csv", {"address": "Einerlia 16", "gnr": 903, "bnr": 3}, "71000014"),
+        ("address.csv", {"address": "Einerlia 20", "gnr": 903, "bnr": 5}, "71000016"),
+        ("address-and-house.csv", {"address": "Rognlia 2"}, "71000011"),
+        ("address-and-house.csv", {"address": "Rognlia 22"}, None),
+        ("leasehold.csv", {"gnr": 904, "bnr": 1, "fnr": 17}, "71000020"),
+        ("leasehold.csv", {"gnr": 904, "bnr": 1, "fnr": 40}, None),
+    ],
+)
+def test_a_sample_meter_is_found_at_its_own_house_only(life, sample, place, number):
+    upload(life, sample)
+
+    assert look_up(life, **place) == number
+
+
+@pytest.mark.parametrize(
+    ("sample", "readings"),
+    [
+        ("open-dates.csv", [None, None, None]),
+        ("year-columns.csv", [400]),
+        ("three-decimals.xlsx", [412.375, 1290, 88.204]),
+    ],
+)
+def test_a_sample_gives_meters_in_use_with_its_readings(life, sample, readings):
+    upload(life, sample)
+
+    assert [(x.reading, x.removed_on) for x in register(life).values()] == [
+        (x, None) for x in readings
+    ]
+
+
+def test_a_sample_that_cannot_be_believed_is_reported(life):
+    life.call(
+        "staff",
+        SetZone(code="by", name="By", ranges=[{"kommunenr": "4601", "gnr_from": 1, "gnr_to": 999}]),
+    )
+    assert "måneden først" in str(upload(life, "month-first.csv"))
+    assert "Kommune 1201" in str(upload(life, "old-municipality.csv")["lines"])
+    twice = upload(life, "twice.csv")["lines"]
+
+    assert [(x["line"], "på linje 2, 3" in str(x)) for x in twice] == [(2, True), (3, True)]
+    assert register(life) == {}
+
+
+def test_several_readings_of_a_meter_give_the_latest_and_a_second_import_changes_nothing(life):
+    rows = ROW, ROW | {"reading": "400", "read_on": "31.12.2024"}
+
+    assert [load(life, *rows) for _ in range(2)] == [
+        {"new": 1, "earlier": 1},
+        {"unchanged": 1, "earlier": 1},
+    ]
+    assert register(life)["1000"].reading == 500.7
+    assert len(life.call("staff", GetMeter(number="1000")).facts) == 2
+
+
+@pytest.mark.parametrize(
+    ("row", "reason"),
+    [
+        ("1000;Storgata 1;100;", "Uten dato"),
+        ("1000;Storgata 1;100;31.12.2024", "nyere avlesning"),
+        ("1000;Storgata 9;100;31.12.2024", "på Storgt. 1"),
+    ],
+)
+def test_a_row_that_does_not_count_is_named_with_its_reason(life, row, reason):
+    load(life, ROW)
+    [line] = upload(life, f"Målernr;Adresse;Stand;Avlest\n{row}".encode())["lines"]
+
+    assert (line["line"], line["outcome"]) == (2, "ignored")
+    assert reason in line["problems"][0]["message"]
+    assert register(life)["1000"].reading == 500.7
+
+
+def test_staff_find_a_meter_by_number_address_or_plot_and_on_its_property(life):
+    load(
+        life,
+        ROW | {"number": "7100123", "gnr": "164/123"},
+        {"number": "5", "address": "Storgata 11"},
+    )
+
+    for q in ("0123", "storgaten 1", "164/123"):
+        assert list(register(life, q)) == ["7100123"]
+    assert len(register(life, "Storg")) == 2
+    assert "7100123" in life.town.shown("/malere?q=Storgata+1")
+    assert "7100123" in life.town.shown("/eiendommer/4601-164-123")
+    assert "7100123" not in life.town.shown("/eiendommer/4601-164-123", "a")
+
+
+def test_a_correction_moves_a_meter_and_can_be_withdrawn(life):
+    load(life, ROW)
+    life.town.post("/malere/1000", {"number": "1000", "address": "Storgata 3"})
+    assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1000")
+    assert "Rettet" in life.town.shown("/malere/1000")
+
+    correction, _ = life.call("staff", GetMeter(number="1000")).facts
+    life.town.post("/malere/1000", {"withdraw": str(correction.fact_id)})
+    assert look_up(life) == "1000"
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        life.call("staff", CorrectMeter(**ROW | {"reading": "9", "read_on": "2020-01-01"}))
+
+
+def test_the_downloaded_register_keeps_its_numbers_and_can_be_imported_again(life):
+    load(life, ROW | {"number": "00712345"}, {"number": "7359990012345678", "gnr": "4601-904/1/17"})
+    content = life.town.get("staff", "/api/v1/operator/meter-register.xlsx").content
+
+    numbers = [each.value for each in openpyxl.load_workbook(io.BytesIO(content)).active["A"]]
+    assert numbers[1:] == ["00712345", "7359990012345678"]
+    assert upload(life, content)["counts"] == {"unchanged": 2}

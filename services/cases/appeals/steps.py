@@ -48,7 +48,7 @@ def start_appeal(
     if case.registered:
         whose = "other_party" if appeal_case and appeal_case.row.is_registered else "applicant"
         document_ids = list(dict.fromkeys([*document_ids, *case.registered.document_ids]))
-    is_other = whose == "other_party"
+    is_other, appellant = whose == "other_party", (appeal_case or case).row
     case.apply("appeal", facts={"late": late, **({"other_party": True} if is_other else {})})
     if appeal_case is not None:
         row.expected_by = appeal_case.row.expected_by  # the separate case sets the deadline
@@ -58,6 +58,7 @@ def start_appeal(
         by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
         received_at=received_at,
         registered_for=whose,
+        firm_name=appellant.firm.name if appellant.firm_id else "",
         appeal_until=appeal_until,
         state="late" if late else "in_time",
         status_before=status_before,
@@ -122,6 +123,7 @@ def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
         text=appeal.text if appeal else "",
         received_at=appeal.received_at if appeal else None,
         decided_at=decided.decided_at,
+        appellant=appeal.firm_name if appeal else "",
     )
 
 

@@ -22,7 +22,7 @@ from services.cases.store import (
     previous_firms,
     utility_rules,
 )
-from services.chassis.messages import Actor
+from services.chassis.messages import Actor, FieldError, InvalidRequest
 
 
 def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Confirmation]) -> None:
@@ -41,12 +41,16 @@ def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Conf
 
 
 def eligible_firm(case: LockedCase, orgnr: str) -> FirmRef:
-    """Return the firm if it may take over the case. Raises FirmCannotTakePart."""
+    """Return the firm if it may take over the case. Raises FirmCannotTakePart, InvalidRequest."""
     firm = identity.get_approved_firm(case.work.session, case.row.utility, orgnr)
     if firm.firm_id == case.row.firm.firm_id:
         raise FirmCannotTakePart(reason="applicant")
     if case.row.is_ex_officio:
         raise ActionNotOpen(action="transfer_case", status=case.row.status, reason="status")
+    appeal = case.row.appeal if case.row.status == "appealed" else None
+    if case.row.applicant.is_person and appeal and appeal.registered_for == "applicant":
+        # The firm would get the person's answers, and could withdraw their appeal.
+        raise InvalidRequest(errors=[FieldError(field="orgnr", code="person_has_appealed")])
     if set(firm.professions).isdisjoint(case.type.definition.professions):
         raise FirmCannotTakePart(reason="profession")
     return firm.ref

@@ -222,7 +222,9 @@ def appeal(content: AppealContent, texts: BoundTexts) -> list[Block]:
         received = show_date(content.received_at, texts.language)
         body += [
             heading(texts("appeal.text_heading")),
-            note(texts("appeal.received", firm=content.firm.name, day=received)),
+            note(
+                texts("appeal.received", firm=content.appellant or content.firm.name, day=received)
+            ),
             *paragraphs(content.text),
         ]
     if content.decided_at:

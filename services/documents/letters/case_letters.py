@@ -154,6 +154,7 @@ def _appeal(event: AppealPrepared, _published_at: datetime, contact: Contact) ->
         signed_by=event.prepared_by.name,
         language=event.language,
         replaces=event.again,
+        appellant=event.appellant,
         **event.model_dump(include={"body", "letter", "view", "text", "received_at", "decided_at"}),
     )
 

@@ -152,6 +152,8 @@ class AppealContent(LetterContent):
     letter: str
     view: str
     """The utility's assessment of the appeal."""
+    appellant: str = ""
+    """The firm that appealed. If it is empty, the case's applicant did."""
     text: str = ""
     """The text of the appeal.
 

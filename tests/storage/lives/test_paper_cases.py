@@ -14,6 +14,7 @@ from services.cases.contract.operations.appeals import (
     UpholdDecision,
 )
 from services.cases.contract.operations.completion import DeliverItem
+from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import ReportStart
@@ -21,7 +22,11 @@ from services.cases.contract.operations.fees import GetInvoiceBasis
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reading import GetCase, ListCases
-from services.cases.contract.operations.sent_letters import AcceptSupplement, WithdrawLetter
+from services.cases.contract.operations.sent_letters import (
+    AcceptSupplement,
+    AddToLetter,
+    WithdrawLetter,
+)
 from services.cases.contract.operations.staff_cases import CancelRegistration, CorrectRegistration
 from services.cases.contract.types.deficiencies import MissingItem
 from services.documents.contract.operations import ShieldDocument
@@ -316,3 +321,48 @@ def test_correcting_the_applicant_leaves_a_client_who_is_someone_else(life):
 
     case = life.others.call(CorrectRegistration(case_id=case.case_id, **NAME_ONLY))
     assert (case.client.name, case.client.address) == ("Sameiet Lia", "Lia 1")
+
+
+@pytest.mark.parametrize("shields_first", [True, False])
+@pytest.mark.parametrize("is_decided", [True, False])
+def test_a_letter_to_the_firm_that_repeats_one_to_a_shielded_person_is_shielded(
+    life, shields_first, is_decided
+):
+    others, case = life.others, life.others.register("SAN")
+    on = {"case_id": case.case_id}
+    shield = ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD)
+    others.decide(case) if is_decided else ask(others, case)
+    if shields_first:
+        others.call(shield)
+    others.call(TransferCase(**on, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+    if is_decided:
+        others.call(
+            CorrectDecision(**on, legal_basis="Forskriften", reason="Skrivefeil"), "approver"
+        )
+    else:
+        others.call(AddToLetter(**on, missing=[{"text": "Hvor dypt?"}]))
+    if not shields_first:
+        others.call(shield)
+
+    shown = [life.call("b", GetCase(**on)), *map(life.town.read, others.entries(case, "b"))]
+    assert re.findall("Hvor går ledningen|Vurdert", str(shown)) == []
+
+
+def test_a_firm_is_not_attached_while_the_persons_appeal_is_pending(life):
+    case = life.others.decide(life.others.register("SAN"))
+    life.others.receive(AppealDecision, case, text="Jeg klager")
+
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        life.others.call(
+            TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt av eier")
+        )
+
+
+def test_the_letter_to_the_appeal_body_names_the_firm_that_appealed(life):
+    life.propose("refused")
+    life.decide()
+    life.appeal()
+    life.transfer("b")
+    life.others.call(PrepareAppeal(**life.on, letter="Sendes videre", reason="Vi står fast"))
+
+    assert "Ada Rør AS klaget" in life.town.letter(life.town.case_id, "appeal")

@@ -44,6 +44,8 @@ class AppealPrepared(CaseEvent):
     """
     received_at: datetime | None = None
     decided_at: datetime | None = None
+    appellant: str = ""
+    """The firm that appealed. If it is empty, the case's applicant did."""
 
 
 class AppealHandled(CaseEvent):

@@ -20,6 +20,8 @@ class AppealView(Message):
     by: PersonRef
     registered_for: Appellant | None = Field(default=None, exclude_if=lambda whom: whom is None)
     """Whose appeal it is, if `by` is the member of staff who registered it."""
+    firm_name: str = Field(default="", exclude_if=lambda name: not name)
+    """The firm that appealed, if one did. It may since have handed the case over."""
     received_at: datetime
     appeal_until: datetime | None = None
     """The appeal deadline that applied when the appeal was received."""

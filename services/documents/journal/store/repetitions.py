@@ -31,11 +31,12 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> lis
     """
     case_id, is_other = entry.case_id, Document.id != entry.id
     is_name_secret = entry.filename not in _names(session, case_id, is_other, _shown(scope))
-    own = _generated(session, case_id, ~is_other).get(entry)
+    is_source = ~is_other | Document.private_party if _identifies_person(entry) else ~is_other
+    sources = _generated(session, case_id, is_source).values()
     found = [
         row
         for row, text in _generated(session, case_id, shown_to_firms() & is_other).items()
-        if (own and text.repeats(own))
+        if any(map(text.repeats, sources))
         or (is_name_secret and names_file(text.content, entry.filename))
     ]
     if _identifies_person(entry):
@@ -84,6 +85,10 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
     ).all()
     ids = [row.id, *(entry.id for entry, _ in shielded)]
     texts = _generated(session, row.case_id, Document.id.in_(ids)) if shielded else {}
+    inheriting = Document.private_party & _shielded() & (Document.id != row.id)
+    has_person = any(_identifies_person(entry) for entry, _ in shielded)
+    of_person = _generated(session, row.case_id, inheriting).values() if has_person else ()
+    repeats_person = row in texts and any(map(texts[row].repeats, of_person))
     scopes: tuple[ShieldScope, ...] = ("party", "public")
     for scope in scopes:
         reaching = {
@@ -93,7 +98,7 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
         }
         for entry, terms in reaching.items():
             repeats = row in texts and entry in texts and texts[row].repeats(texts[entry])
-            if repeats or (row.private_party and _identifies_person(entry)):
+            if repeats or ((row.private_party or repeats_person) and _identifies_person(entry)):
                 return Cause(terms, is_repeated=True)
         if row not in texts:
             continue

@@ -54,8 +54,7 @@ class Owners(Plugin):
         if consent.stored is None or not (is_other or is_redirected):
             return
         has_objected = any(each.kind == "objected" for each in consent.own_answers)
-        stays = has_objected if is_other else consent.is_recipient_fixed
-        if not (owner.must_confirm and stays):
+        if is_redirected or not (owner.must_confirm and has_objected):
             owner = owner.redirected(given if is_redirected else "")
             OWNER.set(row, owner.model_copy(update={"asked_about": None}))
 

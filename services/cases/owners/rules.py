@@ -55,13 +55,17 @@ class Owner(BaseModel):
 
 
 def state_of(owner: Owner, answers: Sequence[OwnerAnswerView]) -> OwnerState:
-    """Return the state. Only a later answer replaces an objection, whatever else changes."""
-    state: OwnerState = "waiting" if owner.must_confirm else "informed"
+    """Return the state from the present recipient's latest answer, or a later signature.
+
+    Of an erased answer, release 0.4 retained only a masked recipient, who may be the present one.
+    """
+    unanswered: OwnerState = "waiting" if owner.must_confirm else "informed"
+    state = unanswered
     for each in answers:
-        if not each.void:
-            state = each.kind
-        elif state == "objected" and each.kind == "confirmed":
-            state = "waiting"
+        if each.kind == "signed":
+            state = state if each.void else "signed"
+        elif each.recipient == owner.contact or "•" in each.recipient:
+            state = unanswered if each.void else each.kind
     return state
 
 

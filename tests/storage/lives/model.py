@@ -73,13 +73,12 @@ class Model:
 
     @property
     def owner_state(self):
-        """A later answer replaces an objection. A confirmation is for one recipient and subject."""
-        answers = self.owner_answers
-        since = max((at for at, x in enumerate(answers, 1) if x.objection), default=0)
-        if answers and since == len(answers):
+        """The present recipient's latest answer counts. A confirmation is for one subject."""
+        own = [each for each in self.owner_answers if each.recipient == self.owner_contact]
+        if own and own[-1].objection:
             return "objected"
         confirmed = OwnerAnswer(self.owner_contact, self.subject, None)
-        return "confirmed" if confirmed in answers[since:] else "waiting"
+        return "confirmed" if own[-1:] == [confirmed] else "waiting"
 
     def write(self, kind, author):
         text = Text(len(self.texts) + 1, kind, author, readers={self.applicant, *self.parties})

@@ -193,7 +193,11 @@ def test_a_new_recipient_is_asked_and_inherits_no_answer(life, confirms):
     page = shown_to_owner(life)
     assert "Ja, jeg bekrefter" in page
     assert not re.search("du har bekreftet|Vi har fått", page)
-    assert life.case.owner.state == ("waiting" if confirms else "objected")
+    assert life.case.owner.state == "waiting"
+    assert set(life.case.objection_kinds) == {
+        "owner_waiting",
+        *([] if confirms else ["owner_objected"]),
+    }
 
 
 def correct(life, case, field, value):
@@ -404,3 +408,15 @@ def test_a_link_opens_with_the_end_of_the_sentence_attached(life):
     life.ask_owner("a")
 
     assert owner_page(life, f"{life.links()[-1]}).").status_code == 200
+
+
+def test_a_corrected_contact_gets_the_decision_in_place_of_one_who_objected(life, asked):
+    secret = life.links(asked.case_id)[-1]
+    life.call("c", AnswerAsOwner(secret=secret, confirms=False, reason="Feil adresse"))
+    before = life.town.mail_to("per@liv.example")
+    case = correct(life, asked, "owner_email", "kari@liv.example")
+    assert set(case.objection_kinds) == {"owner_waiting", "owner_objected"}
+    life.others.decide(case)
+
+    assert life.town.mail_to("per@liv.example") == before
+    assert "godkjent" in life.town.mail_to("kari@liv.example")[-1]

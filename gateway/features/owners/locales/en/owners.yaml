@@ -77,6 +77,8 @@ owner:
     waiting: Ask the owner to answer the link, or upload a signed authority.
     objected: Talk to the owner. If you agree, the owner can confirm with the link. If not, withdraw the case or write to us.
   not_sent: The owner has no working link.
+  correction_ends_link: If you correct the name or the property, the owner's link may end. In that case, send a new one from the case.
+  answers_spent: You cannot answer again here. Contact us if you want to add anything.
   to_customer: Send to the customer
   to_customer_help: The recipient gets a link to the decision and the letters, and another when the completion letter comes.
   asked_again: The case has changed since you confirmed. Check the firm, the property and the work, and answer again.

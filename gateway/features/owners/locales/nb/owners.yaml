@@ -77,6 +77,8 @@ owner:
     waiting: Be eieren svare på lenken, eller last opp en underskrevet fullmakt.
     objected: Snakk med eieren. Blir dere enige, kan eieren bekrefte med lenken. Hvis ikke, kan dere trekke saken eller skrive til oss.
   not_sent: Eieren har ingen lenke som virker.
+  correction_ends_link: Retter du navnet eller eiendommen, kan eierens lenke slutte å virke. Send i så fall en ny fra saken.
+  answers_spent: Du kan ikke svare flere ganger her. Ta kontakt med oss hvis du vil legge til noe.
   to_customer: Send til kunden
   to_customer_help: Mottakeren får en lenke til vedtaket og brevene, og en ny når ferdigbrevet kommer.
   asked_again: Saken er endret etter at du bekreftet. Sjekk foretaket, eiendommen og arbeidet, og svar på nytt.

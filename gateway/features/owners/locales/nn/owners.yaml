@@ -77,6 +77,8 @@ owner:
     waiting: Be eigaren svare på lenkja, eller last opp ei underskriven fullmakt.
     objected: Snakk med eigaren. Blir de samde, kan eigaren stadfeste med lenkja. Om ikkje, kan de trekkje saka eller skrive til oss.
   not_sent: Eigaren har inga lenkje som verkar.
+  correction_ends_link: Rettar du namnet eller eigedomen, kan lenkja til eigaren slutte å verke. Send i så fall ei ny frå saka.
+  answers_spent: Du kan ikkje svare fleire gonger her. Ta kontakt med oss om du vil leggje til noko.
   to_customer: Send til kunden
   to_customer_help: Mottakaren får ei lenkje til vedtaket og breva, og ei ny når ferdigbrevet kjem.
   asked_again: Saka er endra etter at du stadfesta. Sjekk føretaket, eigedomen og arbeidet, og svar på nytt.

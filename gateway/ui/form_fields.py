@@ -167,7 +167,8 @@ def _shown(view: FieldView, value: Any) -> Any:
         case "yes_no":
             shown = _named(value)[0] if value is not None else ""
         case "number":
-            shown = "" if value is None else str(value).removesuffix(".0").replace(".", ",")
+            is_number = isinstance(value, int | float)  # text was refused, and stays as typed
+            shown = str(value).removesuffix(".0").replace(".", ",") if is_number else value or ""
         case _:
             shown = "" if value is None else str(value)
     return shown

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 from services.cases.case import records
@@ -23,6 +24,7 @@ from services.cases.meters.warnings import about_meters
 from services.cases.store import access, submissions
 from services.chassis.messages import FieldError, InvalidRequest
 
+LONG_BEFORE = timedelta(days=90)
 DONE_ON: Texts = {"nb": "Utført", "nn": "Utført", "en": "Done on"}
 
 
@@ -69,6 +71,8 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         sure=request.sure,
     )
     if job and done_on and done_on != job.done_on:
+        if done_on < local_day(row.begun_at) - LONG_BEFORE and not request.sure:
+            raise InvalidRequest(errors=[FieldError(field="sure", code="meter_date_early")])
         rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
         job.done_on = done_on
     if job:
@@ -97,7 +101,9 @@ def _answer(case: LockedCase, answers: dict[str, Any], *, sure: bool) -> list[re
         has_old, has_new = OLD_METER in answers, NEW_METER in answers
         kind = {swaps.KIND: "replace" if has_old and has_new else "remove" if has_old else "new"}
     case.set_form(case.type.visible(before | case.type.normalise(kind) | changed))
-    doubts = [x for x in about_meters(case) if x.field in changed and not sure]
+    doubts = [
+        x for x in about_meters(case, is_reported_now=True) if x.field in changed and not sure
+    ]
     if doubts:
         errors = [FieldError(field="sure", code=x.code, facts={"value": x.value}) for x in doubts]
         raise InvalidRequest(errors=errors)

@@ -14,6 +14,7 @@ from services.cases.meters.rules import Fact, Place, street_of
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway.numbers import AmbiguousNumber
 from services.chassis.norway.places import CadastralNumber, parse, with_flat
+from services.chassis.tables import folded
 from services.chassis.tables.dates import is_stand_in, read_date
 from services.chassis.tables.numbers import read_number
 
@@ -23,6 +24,30 @@ _ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+|\d[.,]\d+E\d+", re.IGNORECASE)
 _WHOLE = re.compile(r"(\d{1,40})(?:[.,]00?)?")
 _HYPHENATED = re.compile(r"\d{1,5} ?- ?\d{1,5}")
 _POST_BOX = ("postboks", "pb", "boks")
+_NOT_IN_USE = frozenset(
+    {
+        *(
+            "nedtatt",
+            "nedteken",
+            "demontert",
+            "fjernet",
+            "fjerna",
+            "byttet",
+            "utskiftet",
+            "kassert",
+        ),
+        *(
+            "utgatt",
+            "inaktiv",
+            "ikkeibruk",
+            "ikkjeibruk",
+            "avsluttet",
+            "nei",
+            "removed",
+            "inactive",
+        ),
+    }
+)
 _NOTHING = ("", "-", "\N{EN DASH}")
 
 
@@ -47,6 +72,8 @@ class RowReader:
         read_on, removed_on = self._day(row, "read_on"), self._day(row, "removed_on")
         if read_on and removed_on and read_on > removed_on + timedelta(days=366):
             _refuse("removed_on", "meter_removed_before_read")
+        if "status" in row and folded(row["status"]) in _NOT_IN_USE and not removed_on:
+            _refuse("status", "meter_removal_undated")
         return Fact(key, number, self.kind, place, reading, read_on, removed_on, self.today)
 
     def _place(self, row: Mapping[str, str]) -> Place:

@@ -27,15 +27,19 @@ MOST_WHEN_NEW = 100
 _SMALL_SIZES = (None, "dn20", "dn25")
 
 
-def about_meters(case: GuardedCase) -> list[AnswerWarning]:
-    """Return every doubt about the meters at once, with at most one for each field."""
+def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[AnswerWarning]:
+    """Return every doubt about the meters at once, with at most one for each field.
+
+    The register changes, so an accepted case is compared with it only when it reports something.
+    """
     if case.row.form.keys().isdisjoint((OLD_METER, NEW_METER)):
         return []
     shown = case.type.visible(case.row.form)
+    is_current = is_reported_now or case.row.status in {"draft", *BEING_HANDLED}
     found: dict[str, AnswerWarning] = {}
     for each in (
         *_against_cases(case, shown),
-        *_against_register(case, shown),
+        *(_against_register(case, shown) if is_current else ()),
         *_readings(case, shown),
     ):
         found.setdefault(each.field, each)
@@ -59,8 +63,7 @@ def _against_cases(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
 def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
     """Question the numbers and the old reading, without revealing the register's."""
     session, utility = case.work.session, case.row.utility
-    may_know = not case.by_firm or case.actor.firm_approved
-    if not (may_know and case.row.status in {"draft", *BEING_HANDLED}):
+    if case.by_firm and not case.actor.firm_approved:
         return
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
     places = [Place.of(each) for each in case.type.properties(shown)]
@@ -75,7 +78,8 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
         yield warning(case.type, NEW_METER, "meter_in_use", new)
     if old and meter_key(old) not in there and (there or meter_key(old) in near):
         yield warning(case.type, OLD_METER, "meter_unknown", old)
-    only = next(iter(there.values())) if len(there) == 1 else None  # the number may be mistyped
+    others = [x for x in there.values() if x.key != meter_key(new)]
+    only = others[0] if len(others) == 1 else None  # the number may be mistyped
     meter, reading = there.get(meter_key(old), only), reading_of(shown, "old")
     if meter and reading is not None and (code := _compared(case, meter, reading)):
         yield warning(case.type, "old_meter_reading", code, f"{reading:.10g}")

@@ -23,6 +23,8 @@ class Columns:
 
     mapping: dict[str, int]
     fallbacks: dict[str, int]
+    by_year: list[str]
+    """Fields whose fallback is an earlier year. The first decides the year for them all."""
     missing: list[str]
     """Required fields without a column."""
     ambiguous: list[str]
@@ -50,12 +52,18 @@ class Columns:
 
     def values(self, row: Sequence[str]) -> dict[str, str]:
         """Return the row's non-empty cells by field."""
-        return {
-            field: row[number - 1]
-            for columns in (self.fallbacks, self.mapping)
-            for field, number in columns.items()
-            if number <= len(row) and row[number - 1]
+        own = _cells(row, self.mapping)
+        if not self.fallbacks:
+            return own
+        is_earlier = bool(self.by_year) and self.by_year[0] not in own
+        others = {x: n for x, n in self.fallbacks.items() if is_earlier or x not in self.by_year}
+        return _cells(row, others) | {
+            x: own[x] for x in own if not (is_earlier and x in self.by_year)
         }
+
+
+def _cells(row: Sequence[str], columns: Mapping[str, int]) -> dict[str, str]:
+    return {field: row[n - 1] for field, n in columns.items() if n <= len(row) and row[n - 1]}
 
 
 def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, int]) -> Columns:
@@ -66,7 +74,7 @@ def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, 
         for field, number in chosen.items()
         if field not in spec.headers or number > len(header) or (number and uses[number] > 1)
     ]
-    mapping, fallbacks, ambiguous = {}, {}, []
+    mapping, fallbacks, by_year, ambiguous = {}, {}, [], []
     for field, words in spec.headers.items():
         ranked = [each for each in _candidates(header, words) if each[-1] not in uses]
         if field in chosen:
@@ -78,10 +86,12 @@ def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, 
         if number:
             mapping[field] = number
         is_series = number and ranked and _is_earlier(header[ranked[0][-1] - 1], header[number - 1])
+        if is_series:
+            by_year.append(field)
         if is_series or (number and ranked and field in spec.with_fallback):
             fallbacks[field] = ranked[0][-1]
     missing = [field for field in spec.required if field not in mapping]
-    return Columns(mapping, fallbacks, missing, ambiguous, invalid)
+    return Columns(mapping, fallbacks, by_year, missing, ambiguous, invalid)
 
 
 def _candidates(header: Sequence[str], words: Sequence[str]) -> list[tuple[int, int, str, int]]:

@@ -20,6 +20,8 @@ NAMES = ("NAVN", "NAMN", "NAME", "OMRÅDENAVN", "OMRADENAVN")
 NETWORKS = {"water": "water", "foul": "sewage", "storm": "stormwater", "combined": "combined"}
 """The `PipeNetwork` of each service in pipes.yaml."""
 _SHAPEFILE_NAME_BYTES = 10
+_ANY_PIPE = ("ledning", "va_ledning", "valedning", "hovedledning", "stikkledning", "rør", "linje")
+"""Codes that say nothing of the network. An unknown one, such as `GASS`, is another network."""
 
 
 class Unusable(Exception):
@@ -133,6 +135,7 @@ def _facts(attributes: tuple[tuple[str, str], ...], collection: str) -> dict[str
         ),
         "material": first(*fields["material_fields"]),
     }
-    services = map(service_of, codes if any(map(services_in, codes)) else [collection])
+    is_coded = any(each.lower() not in _ANY_PIPE for each in codes)
+    services = map(service_of, codes if is_coded else [collection])
     shown = {key: printable(text, LONGEST_TEXT)[:LONGEST_TEXT] for key, text in texts.items()}
     return {**shown, "network": NETWORKS.get(next(filter(None, services), ""), "other")}

@@ -10,13 +10,19 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from services.documents.surveys import stored_names
-from services.documents.surveys.layer_reading import Unusable
+from services.documents.surveys.checks import printable
+from services.documents.surveys.layer_reading import LONGEST_TEXT, Unusable
 
 SIGNATURE = b"PK\x03\x04"
 MAX_UNPACKED_BYTES = 300 * 1024 * 1024
 _SHAPEFILE = (".shp", ".shx", ".dbf", ".prj", ".cpg")
 """The parts of a Shapefile. The first three are mandatory."""
 _WHOLE_FILES = (".gpkg", ".geojson", ".sos", ".sosi")
+_NOT_READ = (
+    *(".zip", ".7z", ".rar", ".gz", ".tar", ".tab", ".mif", ".gml", ".kml", ".kmz", ".json"),
+    *(".dxf", ".dwg", ".dgn", ".gdbtable", ".mdb", ".sqlite", ".fgb", ".gmi", ".kof", ".gpx"),
+)
+"""Files that may hold map data, which the layer would lack."""
 _UNSAVED = (".gpkg-wal", ".gpkg-journal")
 """SQLite's files with changes that the GeoPackage beside them does not have yet."""
 _UTF8_NAME = 0x800
@@ -36,6 +42,8 @@ def data_sets(content: bytes) -> Iterator[tuple[str, dict[str, bytes]]]:
         whole = [path for path in members if path.suffix in _WHOLE_FILES]
         if bool(shapefiles) + len(whole) != 1:
             raise Unusable("zip_content")
+        if other := next((path for path in members if path.suffix in _NOT_READ), None):
+            raise Unusable("zip_other", name=printable(other.name, LONGEST_TEXT))
         if any(each.file_size for path, each in members.items() if path.suffix in _UNSAVED):
             raise Unusable("still_open")
         sets = [[path] for path in whole] + [[*map(x.with_suffix, _SHAPEFILE)] for x in shapefiles]

@@ -176,3 +176,19 @@ def test_a_mistyped_number_leaves_the_neighbours_meter_and_its_correction_replac
     header, *rows = openpyxl.load_workbook(io.BytesIO(content)).active.values
     lines = [(row[0], row[header.index("Ny måler")]) for row in rows]
     assert lines == [("Bytte", "1001"), ("ANGRET, gjelder ikke", "1001"), ("Bytte", "0001002")]
+
+
+def test_a_number_that_is_sent_later_is_questioned_like_one_in_the_form(life):
+    load(life, ROW, {"number": "1001", "address": "Storgata 3"})
+    accept(life, case := life.town.submit("VMAL", **swap("1000", None, properties=[PLACE])))
+
+    with pytest.raises(RemoteRefusal) as refusal:
+        life.call("a", ReportMeterWork(case_id=case.case_id, new_meter_number="1001"))
+    assert [each.code for each in refusal.value.errors] == ["meter_in_use"]
+
+
+def test_a_meter_that_was_read_after_its_removal_is_listed(life):
+    accept(life, on_paper(life))
+    load(life, ROW | {"reading": "650", "read_on": str(days(-1))})
+
+    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]

@@ -57,7 +57,7 @@ class ListMeters(Query[MeterPage]):
 
     q: Cell = ""
     conflicts: bool = False
-    """List only the meters that a case has reported at another place."""
+    """List only the meters with `has_conflict`."""
     cursor: Cell = ""
     limit: int = Field(default=50, ge=1, le=MAX_PAGE)
 

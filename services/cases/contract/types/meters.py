@@ -22,9 +22,26 @@ METER_COLUMNS = ColumnSpec(
     headers={
         "number": [
             *("malernummer", "malernr", "malarnummer", "malarnr", "vannmalernummer", "vannmalernr"),
-            *("serienummer", "serienr", "meternumber", "serialnumber", "maler", "number"),
+            *(
+                "maalernummer",
+                "maalernr",
+                "serienummer",
+                "serienr",
+                "meternumber",
+                "serialnumber",
+                "maler",
+                "number",
+            ),
         ],
-        "address": ["anleggsadresse", "gateadresse", "adresse", "address", "gatenavn", "gate"],
+        "address": [
+            "anleggsadresse",
+            "eiendomsadresse",
+            "gateadresse",
+            "adresse",
+            "address",
+            "gatenavn",
+            "gate",
+        ],
         "house": ["husnummer", "husnr", "gatenr"],
         "letter": ["husbokstav", "bokstav"],
         "flat": [
@@ -56,6 +73,7 @@ METER_COLUMNS = ColumnSpec(
             "avlesningsdato",
             "avlesingsdato",
             "avlestdato",
+            "sisteavlestdato",
             "sistavlest",
             "avlest",
             "readon",
@@ -70,6 +88,7 @@ METER_COLUMNS = ColumnSpec(
             "fjernet",
             "removedon",
         ],
+        "status": ["malerstatus", "malarstatus", "status", "aktiv", "ibruk"],
     },
     required=["number"],
 )
@@ -135,7 +154,7 @@ class MeterView(Message):
     read_on: date | None
     removed_on: date | None
     has_conflict: bool
-    """Whether a case has reported the meter at another place, which did not move it."""
+    """Whether a case has reported it at another place, or it was read after its removal."""
 
 
 class MeterPage(Message):

@@ -14,7 +14,7 @@ LayerFault = Literal[
     "format", "damaged", "cut_off", "no_system", "unknown_system", "systems_mixed", "no_unit",
     "outside_norway", "open_area", "no_pipes", "no_areas", "too_large", "other_format",
     "incomplete", "unreadable", "zip_content", "part_missing", "bad_number", "part_damaged",
-    "still_open", "zip_too_large",
+    "still_open", "zip_too_large", "zip_other",
 ]  # fmt: skip
 """Why a file cannot be imported. The field error's code is the same with the prefix `layer_`."""
 

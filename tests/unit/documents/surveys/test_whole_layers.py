@@ -146,3 +146,20 @@ def test_only_the_map_data_counts_towards_the_size_of_a_zip(tmp_path):
 
     assert with_large("ortofoto.tif") == {"objects": PIPES, "skipped": 0}
     assert with_large("Eksport/a.cpg") == {"fault": "zip_too_large", "facts": {"most": 300}}
+
+
+@pytest.mark.parametrize("name", ["avlop.zip", "avlop.tab"])
+def test_map_data_that_is_not_read_refuses_a_zip(tmp_path, name):
+    write_pipes(tmp_path / "a.shp")
+    (tmp_path / name).write_bytes(b"more pipes")
+
+    assert read(zipped(tmp_path))[0] == {"fault": "zip_other", "facts": {"name": name}}
+
+
+@pytest.mark.parametrize(
+    ("code", "network"), [("GASS", "other"), ("Ledning", "water"), ("", "water")]
+)
+def test_an_unknown_code_does_not_get_the_network_of_its_table(tmp_path, code, network):
+    write(file := tmp_path / "a.gpkg", PIPE, {"TEMA": code}, layer="Vannledninger")
+
+    assert read(file.read_bytes())[1][0]["network"] == network

@@ -84,6 +84,7 @@ field:
   layer_part_missing: The ZIP file lacks {name}. Include .shp, .shx, .dbf and .prj.
   layer_part_damaged: "{name} is damaged, or does not have all the objects that the file declares. Nothing was imported. Export the layer again."
   layer_still_open: The GeoPackage has changes that are not saved in it. Close it in the map program, and zip it again.
+  layer_zip_other: The ZIP file also has {name}, which may hold map data that we do not read. Unpack, convert or remove it.
   layer_zip_too_large: The map data in the ZIP file is over {most} MB unpacked. Split it into several layers.
 trail:
   did:

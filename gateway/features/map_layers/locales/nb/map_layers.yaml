@@ -84,6 +84,7 @@ field:
   layer_part_missing: ZIP-filen mangler {name}. Ta med .shp, .shx, .dbf og .prj.
   layer_part_damaged: "{name} er skadet, eller har ikke alle objektene som filen oppgir. Ingenting er importert. Eksporter laget på nytt."
   layer_still_open: GeoPackage-filen har endringer som ikke er lagret i den. Lukk den i kartprogrammet, og pakk den på nytt.
+  layer_zip_other: ZIP-filen har også {name}, som kan ha kartdata vi ikke leser. Pakk den ut, gjør den om, eller ta den ut.
   layer_zip_too_large: Kartdataene i ZIP-filen er over {most} MB utpakket. Del dem i flere lag.
 trail:
   did:

@@ -84,6 +84,7 @@ field:
   layer_part_missing: ZIP-fila manglar {name}. Ta med .shp, .shx, .dbf og .prj.
   layer_part_damaged: "{name} er skadd, eller har ikkje alle objekta som fila oppgir. Ingenting er importert. Eksporter laget på nytt."
   layer_still_open: GeoPackage-fila har endringar som ikkje er lagra i henne. Lukk henne i kartprogrammet, og pakk henne på nytt.
+  layer_zip_other: ZIP-fila har også {name}, som kan ha kartdata vi ikkje les. Pakk henne ut, gjer henne om, eller ta henne ut.
   layer_zip_too_large: Kartdataa i ZIP-fila er over {most} MB utpakka. Del dei i fleire lag.
 trail:
   did:

@@ -21,8 +21,8 @@ meters:
   state: Status
   in_use: In use
   removed: Removed {day}
-  conflict: Reported at another place
-  conflict_help: A case has reported the meter at another place, and it has not been moved. If the number is wrong, correct it on the case. Otherwise correct the place here, with today's date.
+  conflict: Conflicting entries
+  conflict_help: A case has reported the meter at another place, or it was read after its removal. Correct a wrong case on that case, and delete a wrong row here. Otherwise save the right place or removal with today's date.
   history: History
   recorded: Recorded
   source: Case or action
@@ -101,6 +101,7 @@ meters:
     reading: Reading
     read_on: Date of the reading
     removed_on: Date of removal
+    status: Status
 field:
   meter_unknown: The register does not have meter {value} at this address. Check the number.
   reading_too_low: "{value} is below the previous reading. Check the figure."
@@ -112,6 +113,8 @@ field:
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
   meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?
   meter_date_ahead: The date is in the future.
+  meter_date_early: The date is long before the case came in. Check the year.
+  meter_removal_undated: The meter is not in use, but the row has no date of removal.
   meter_removed_before_read: The meter was read more than a year after it was removed.
   meter_twice: The same meter is at different places, on lines {lines}.
   meter_was_removed: The meter was removed on {day}. Only a later reading puts it back in use.

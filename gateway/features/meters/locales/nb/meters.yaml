@@ -21,8 +21,8 @@ meters:
   state: Status
   in_use: I bruk
   removed: Nedtatt {day}
-  conflict: Meldt på et annet sted
-  conflict_help: En sak har meldt måleren på et annet sted, og den er ikke flyttet. Er nummeret feil, retter du det i saken. Ellers retter du stedet her, med dagens dato.
+  conflict: Motstridende opplysninger
+  conflict_help: En sak har meldt måleren på et annet sted, eller den er avlest etter at den ble tatt ned. Rett en feil sak i saken, og slett en feil rad her. Ellers lagrer du riktig sted eller nedtak med dagens dato.
   history: Historikk
   recorded: Registrert
   source: Sak eller handling
@@ -101,6 +101,7 @@ meters:
     reading: Målerstand
     read_on: Avlest dato
     removed_on: Nedtatt dato
+    status: Status
 field:
   meter_unknown: Måler {value} står ikke på denne adressen i registeret. Sjekk nummeret.
   reading_too_low: "{value} er lavere enn forrige avlesning. Sjekk tallet."
@@ -112,6 +113,8 @@ field:
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
   meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?
   meter_date_ahead: Datoen er fram i tid.
+  meter_date_early: Datoen er lenge før saken kom inn. Sjekk årstallet.
+  meter_removal_undated: Måleren er ikke i bruk, men raden har ingen dato for når den ble tatt ned.
   meter_removed_before_read: Måleren er avlest over et år etter at den ble tatt ned.
   meter_twice: Samme måler står på ulike steder, på linje {lines}.
   meter_was_removed: Måleren ble tatt ned {day}. Bare en senere avlesning tar den i bruk igjen.

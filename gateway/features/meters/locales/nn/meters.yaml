@@ -21,8 +21,8 @@ meters:
   state: Status
   in_use: I bruk
   removed: Nedteken {day}
-  conflict: Meld på ein annan stad
-  conflict_help: Ei sak har meldt målaren på ein annan stad, og han er ikkje flytt. Er nummeret feil, rettar du det i saka. Elles rettar du staden her, med datoen i dag.
+  conflict: Motstridande opplysningar
+  conflict_help: Ei sak har meldt målaren på ein annan stad, eller han er avlesen etter at han vart teken ned. Rett ei feil sak i saka, og slett ei feil rad her. Elles lagrar du rett stad eller nedtaking med datoen i dag.
   history: Historikk
   recorded: Registrert
   source: Sak eller handling
@@ -101,6 +101,7 @@ meters:
     reading: Målarstand
     read_on: Avlesen dato
     removed_on: Nedteken dato
+    status: Status
 field:
   meter_unknown: Målar {value} står ikkje på denne adressa i registeret. Sjekk nummeret.
   reading_too_low: "{value} er lågare enn førre avlesing. Sjekk talet."
@@ -112,6 +113,8 @@ field:
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
   meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?
   meter_date_ahead: Datoen er fram i tid.
+  meter_date_early: Datoen er lenge før saka kom inn. Sjekk årstalet.
+  meter_removal_undated: Målaren er ikkje i bruk, men rada har ingen dato for når han vart teken ned.
   meter_removed_before_read: Målaren er avlesen over eit år etter at han vart teken ned.
   meter_twice: Same målar står på ulike stader, på linje {lines}.
   meter_was_removed: Målaren vart teken ned {day}. Berre ei seinare avlesing tek han i bruk igjen.

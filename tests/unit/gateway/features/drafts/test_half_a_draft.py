@@ -93,3 +93,9 @@ async def test_a_row_removed_without_scripts_is_removed_from_the_draft(
     await client.post(STEP, data={**typed, "go": "remove:places:1"}, headers=by_cookie("kari"))
     saved = bus.of(SaveForm)[-1].request.values["places"]
     assert saved == [{"address": "Vei 0"}, {"address": "Vei 2"}]
+
+
+def test_a_number_that_may_have_thousands_is_shown_as_it_was_typed() -> None:
+    view = FieldView(name="reading", type="number", label=WORDS)
+    shown = [show_field(view, {"reading": each}, {}, None).value for each in ("1.050", 1.05, 0)]
+    assert shown == ["1.050", "1,05", "0"]

@@ -149,3 +149,17 @@ def test_a_number_keeps_the_zeros_that_its_cell_shows():
     book.save(file)
 
     assert read(file.getvalue()).number == "00710053"
+
+
+def test_a_reading_and_its_date_come_from_the_same_year():
+    header = "Målernr;Adresse;Stand 2025;Avlest 2025;Stand 2026;Avlest 2026"
+    rows = read_all(
+        f"{header}\n1;Vei 1;100;1.12.2025;250;\n2;Vei 2;100;1.12.2025;;1.12.2026".encode()
+    )
+
+    assert [(x.reading, x.read_on) for x in rows] == [(250, None), (100, date(2025, 12, 1))]
+
+
+def test_a_meter_whose_status_is_removed_is_not_imported_as_in_use():
+    with pytest.raises(InvalidRequest):
+        read("Målernr;Adresse;Status\n1;Vei 1;Nedtatt".encode())

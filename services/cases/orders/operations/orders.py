@@ -1,4 +1,4 @@
-"""Operations for work orders on the public network: firms place them and zones carry them out."""
+"""Operations that place, read, change and cancel work orders on the public network."""
 
 from __future__ import annotations
 
@@ -10,29 +10,14 @@ from services.cases.case.visible_order import VisibleOrder
 from services.cases.contract.events.orders import (
     OrderCancelled,
     OrderPlaced,
-    OrderPlanned,
-    OrderPostponed,
-    OrderProgressed,
-    OrderRejected,
-    OrderReopened,
 )
 from services.cases.contract.operations.orders import (
-    AcceptOrder,
     CancelOrder,
     ChangeOrder,
-    CompleteOrder,
     GetOrder,
     ListOrderDays,
     ListOrders,
-    MoveOrder,
     PlaceOrder,
-    PostponeOrder,
-    RejectOrder,
-    ReopenOrder,
-    ReportFault,
-    ReportTold,
-    ReportWastedTrip,
-    StartOrder,
 )
 from services.cases.contract.order_errors import (
     AnswerMissing,
@@ -43,7 +28,6 @@ from services.cases.contract.order_errors import (
     WindowTaken,
 )
 from services.cases.contract.types.fees import WASTED_TRIP
-from services.cases.contract.types.moves import OrderAction
 from services.cases.contract.types.orders import (
     OrderDays,
     OrderDetails,
@@ -51,8 +35,6 @@ from services.cases.contract.types.orders import (
     Orders,
     OrderView,
 )
-from services.cases.domain.deadlines import local_day
-from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
 from services.cases.domain.withheld import restore_withheld
 from services.cases.fees import charges
 from services.cases.fees.rules import order_item
@@ -238,164 +220,4 @@ def cancel_order(request: CancelOrder, work: Work) -> OrderView:
         turn_on_missing=stays_off,
     )
     order.cancel_needless_turn_on(request.reason)
-    return order.view()
-
-
-def report_told(request: ReportTold, work: Work) -> OrderView:
-    """Record that affected residents have been notified of the shut-off time.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing.
-    """
-    return _progress(request, work)
-
-
-def accept_order(request: AcceptOrder, work: Work) -> OrderView:
-    """Accept an order as placed, a shut-off with its turn-on, and notify the firm.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing.
-    """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
-    if order.row.with_shut_off and order.row.status in CONFIRMED:  # a client may accept both
-        work.actor.ensure_role(*ORDER_HANDLERS)
-        return order.view()
-    turn_on = TurnOn(order)
-    order.apply("accept")
-    turn_on.apply("accept")
-    order.emit(OrderPlanned, told_wrong_time=order.told_wrong_time, **turn_on.facts)
-    turn_on.emit()
-    return order.view()
-
-
-def move_order(request: MoveOrder, work: Work) -> OrderView:
-    """Assign a time and a crew to an order, and notify the firm unless only the crew changed.
-
-    Residents who were notified of the old time must be notified again.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, NoSuchCrew, NoWorkThatDay, WindowTaken, and
-    InvalidRequest for an unusual time that is not confirmed with `sure`.
-    """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
-    order.ensure_open("move")
-    before, status, book = order.window, order.row.status, order.open_book()
-    booked = book.take_for_zone(request.wanted, request.crew)
-    turn_on = TurnOn(order)
-    order.book(booked)
-    turn_on.move()
-    order.ensure_water_in_order()
-    moved = before != order.window
-    is_delayed = before is not None and local_day(before.starts_at) < request.wanted.day
-    doubts = {
-        "odd_time": moved and book.is_unusual(booked.at) and not order.row.urgent,
-        "longer_outage": request.check_time and order.row.kind == "turn_on" and is_delayed,
-    }
-    errors = [FieldError(field="wanted.date", code=code) for code in doubts if doubts[code]]
-    if errors and not request.sure:
-        raise InvalidRequest(errors=errors)
-    unchanged = status in CONFIRMED and not moved
-    order.apply("move", reason=request.reason, status=status if unchanged else None)
-    turn_on.apply("move", sure=request.sure)
-    if unchanged and not request.reason:
-        order.emit(OrderProgressed)
-        turn_on.emit(is_announced=False)
-        return order.view()
-    order.emit(
-        OrderPlanned,
-        reason=request.reason,
-        before=before if moved else None,
-        told_wrong_time=order.told_wrong_time,
-        **turn_on.facts,
-    )
-    turn_on.emit()
-    return order.view()
-
-
-def reject_order(request: RejectOrder, work: Work) -> OrderView:
-    """Reject an order and notify the firm of the reason.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, and InvalidRequest if the water would stay
-    off, unless confirmed with `sure`.
-    """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
-    order.apply("reject", reason=request.reason)
-    stays_off = order.leaves_water_off
-    if stays_off and not request.sure:
-        raise InvalidRequest(errors=[FieldError(field="reason", code="water_stays_off")])
-    order.emit(OrderRejected, reason=request.reason, turn_on_missing=stays_off)
-    order.cancel_needless_turn_on(request.reason)
-    return order.view()
-
-
-def start_order(request: StartOrder, work: Work) -> OrderView:
-    """Record that the crew is on site. Raises OrderNotFound, ActionNotOpen, RoleMissing."""
-    return _progress(request, work)
-
-
-def complete_order(request: CompleteOrder, work: Work) -> OrderView:
-    """Mark an order as done, or an inspection as passed; the firm sees the crew's remark.
-
-    The firm is also warned if the water is off with no turn-on order.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, and with `check_time` InvalidRequest before
-    the order's window, unless confirmed with `sure`.
-    """
-    if request.check_time and not request.sure:
-        order = LockedOrder.load(work, request.order_id, seen=request.seen)
-        order.ensure_open("complete")
-        if order.row.starts_at and work.now < order.row.starts_at:
-            raise InvalidRequest(errors=[FieldError(field="sure", code="before_window")])
-    return _progress(request, work, request.reason, request.internal_note)
-
-
-def report_fault(request: ReportFault, work: Work) -> OrderView:
-    """Record that an inspection found a fault that the firm must fix, and notify the firm.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing.
-    """
-    return _progress(request, work, request.reason, request.internal_note)
-
-
-def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
-    """Reopen an order that was wrongly marked as done, and notify the firm.
-
-    Raises OrderNotFound, RoleMissing, and ActionNotOpen after a day or if it is superseded.
-    """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
-    order.reopen(request.reason)
-    order.emit(OrderReopened, reason=request.reason)
-    return order.view()
-
-
-def _progress(request: OrderAction, work: Work, reason: str = "", note: str = "") -> OrderView:
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
-    order.apply(request.action, reason=reason)
-    if note:
-        order.add_internal_note(note)
-    left_off = order.row.status == "done" and order.water.lacks_turn_on_order
-    order.emit(OrderProgressed, reason=reason, turn_on_missing=left_off)
-    return order.view()
-
-
-def postpone_order(request: PostponeOrder, work: Work) -> OrderView:
-    """Postpone an order that the zone cannot attend; the firm must book a new window.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing.
-    """
-    return _postpone(request, work, request.reason)
-
-
-def report_wasted_trip(request: ReportWastedTrip, work: Work) -> OrderView:
-    """Record that the crew arrived but could not work; the firm must book a new window.
-
-    Raises OrderNotFound, ActionNotOpen, RoleMissing.
-    """
-    return _postpone(request, work, request.reason)
-
-
-def _postpone(request: OrderAction, work: Work, reason: str) -> OrderView:
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
-    order.apply(request.action, reason=reason)
-    wasted = request.action == "wasted_trip"
-    order.row.wasted_trips += wasted
-    order.emit(OrderPostponed, reason=reason, wasted=wasted)
-    order.release_window()
     return order.view()

@@ -11,6 +11,7 @@ from gateway.features.addresses.search import find_local
 from gateway.features.properties.overview import KEY_PATTERN, read_property
 from gateway.platform.addresses.models import AddressAnswer, AddressQuery
 from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, SignedIn
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import shared_pages
@@ -64,12 +65,12 @@ async def show_property(request: Request, caller: SignedIn, key: str) -> Respons
     if not KEY.fullmatch(key):
         raise PageNotFound
     view = await read_property(request, caller, key)
-    meters = []
+    found = None
     if caller.actor.audience == "operator":
         plot = view.model_dump(include={"kommunenr", "gnr", "bnr"})
-        meters = (
-            await caller.call(ListPropertyMeters(**plot, addresses=view.addresses[:100]))
-        ).items
+        wanted = ListPropertyMeters(**plot, addresses=view.addresses[:100])
+        found = await or_none(caller.call(wanted))
+    meters = found.items if found else []
     return await page(request, caller, "shared/property.html", view=view, registered=meters)
 
 

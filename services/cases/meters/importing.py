@@ -70,6 +70,7 @@ class Import:
             self.facts.append(last)
             return
         before, after = derive(known) if known else None, derive([*known, *rows])
+        before = before and before._replace(is_imported=True)
         if after != before:
             self.changed.append(after)
         stored = {each[:-1] for each in known}  # whenever it was recorded

@@ -61,7 +61,7 @@ def facts_of(session: Session, utility: str, keys: Collection[str]) -> dict[str,
 def list_near(
     session: Session, utility: str, places: Sequence[Place], keys: Collection[str] = ()
 ) -> list[Meter]:
-    """Return the meters in use that have been on these plots or streets, or have these keys."""
+    """Return the meters that have been on these plots or streets, or have these keys."""
     streets = {street_of(each.address).street_key for each in places}
     near = select(MeterFact.key).where(
         MeterFact.utility == utility,
@@ -72,12 +72,12 @@ def list_near(
             _is_among(MeterFact.key, keys),
         ),
     )
-    return [each for each in list_meters(session, utility, near) if not each.removed_on]
+    return list_meters(session, utility, near)
 
 
 def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
-    """Return the meters that may be a place's. A flat's own meter excludes the building's."""
-    there = [each for each in meters if each.place.may_be(place)]
+    """Return the meters in use at a place. A flat's own meter excludes the building's."""
+    there = [each for each in meters if not each.removed_on and each.place.may_be(place)]
     own = [x for x in there if street_of(x.place.address).flat and street_of(place.address).flat]
     return own or there
 

@@ -82,6 +82,8 @@ class Meter(NamedTuple):
     has_conflict: bool = False
     reading: float | None = None
     read_on: date | None = None
+    is_imported: bool = False
+    """Whether the utility has listed it, and so the other meters at its place too."""
 
 
 def derive(facts: Sequence[Fact]) -> Meter:
@@ -97,7 +99,8 @@ def derive(facts: Sequence[Fact]) -> Meter:
                 counted.append(fact)
     assert meter is not None  # noqa: S101 - a meter has at least one fact
     reading, read_on = _last_reading(counted, facts)
-    return meter._replace(reading=reading, read_on=read_on)
+    is_imported = not all(each.is_from_case for each in facts)
+    return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
 
 
 def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, bool, object, Fact]]:

@@ -61,6 +61,7 @@ def on_property(session: Session, utility: str, wanted: ListPropertyMeters) -> M
     there = (
         each
         for each in register.list_near(session, utility, [plot, *houses])
+        if not each.removed_on
         if any(map(each.place.may_be, houses)) or each.place._replace(fnr=0).may_be(plot)
     )
     return MeterPage(items=list(map(_view, there)))
@@ -91,4 +92,5 @@ def history(session: Session, utility: str, number: str) -> MeterHistory:
 
 
 def _view(meter: Meter) -> MeterView:
-    return MeterView.model_validate(meter._asdict() | {"place": meter.place._asdict()})
+    fields = {name: getattr(meter, name) for name in MeterView.model_fields}
+    return MeterView.model_validate(fields | {"place": meter.place._asdict()})

@@ -67,18 +67,19 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
         return
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
     places = [Place.of(each) for each in case.type.properties(shown)]
-    near = {
-        x.key: x
-        for x in register.list_near(session, utility, places, [meter_key(old), meter_key(new)])
-    }
-    if not (near and places and identity.uses(session, utility, "meters")):
+    found = register.list_near(session, utility, places, [meter_key(old), meter_key(new)])
+    if not (found and places and identity.uses(session, utility, "meters")):
         return
-    there = {x.key: x for x in near.values() if any(map(x.place.may_be, places))}
-    if meter_key(new) in near:
+    in_use = {each.key for each in found if not each.removed_on}
+    ever_there = [each for each in found if any(map(each.place.may_be, places))]
+    there = {each.key: each for each in ever_there if each.key in in_use}
+    # Where nothing was imported, the one meter that a swap added says nothing of its neighbours.
+    is_complete = any(each.is_imported for each in ever_there)
+    others = [each for each in there.values() if is_complete and each.key != meter_key(new)]
+    if meter_key(new) in in_use:
         yield warning(case.type, NEW_METER, "meter_in_use", new)
-    if old and meter_key(old) not in there and (there or meter_key(old) in near):
+    if old and meter_key(old) not in there and (others or meter_key(old) in in_use):
         yield warning(case.type, OLD_METER, "meter_unknown", old)
-    others = [x for x in there.values() if x.key != meter_key(new)]
     only = others[0] if len(others) == 1 else None  # the number may be mistyped
     meter, reading = there.get(meter_key(old), only), reading_of(shown, "old")
     if meter and reading is not None and (code := _compared(case, meter, reading)):

@@ -26,7 +26,7 @@ from services.cases.contract.operations.parties import TransferCase
 from services.identity.contract.operations.utilities import SetModules
 from tests.storage.cases.meter_forms import swap
 from tests.storage.lives.other_cases import PLACE, days
-from tests.storage.lives.test_meters import ROW, load, look_up
+from tests.storage.lives.test_meters import ROW, doubts, load, look_up
 from tests.storage.lives.town import ORGNRS
 
 JOBS = ((1, 2, 40), (2, 3, 30), (1, 2, 40), (3, 4, 30), (4, None, 20), (None, 5, 10))
@@ -192,3 +192,9 @@ def test_a_meter_that_was_read_after_its_removal_is_listed(life):
     load(life, ROW | {"reading": "650", "read_on": str(days(-1))})
 
     assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]
+
+
+def test_a_swap_at_an_address_that_was_never_imported_questions_no_neighbour(life):
+    accept(life, on_paper(life))
+
+    assert doubts(life, "2000", 5) == []

@@ -134,7 +134,7 @@ refusal:
   MeterNotFound: The register does not have this meter or entry.
 api_keys:
   scope:
-    meters_manage: Import meters and collect meter swaps
+    meters_manage: Import, read and correct meters, and fetch meter swaps
 modules:
   name:
     meters: Meter register

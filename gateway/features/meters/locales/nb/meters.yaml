@@ -134,7 +134,7 @@ refusal:
   MeterNotFound: Registeret har ikke denne måleren eller opplysningen.
 api_keys:
   scope:
-    meters_manage: Importere målere og hente målerbytter
+    meters_manage: Importere, lese og rette målere, og hente målerbytter
 modules:
   name:
     meters: Målerregister

@@ -134,7 +134,7 @@ refusal:
   MeterNotFound: Registeret har ikkje denne målaren eller opplysninga.
 api_keys:
   scope:
-    meters_manage: Importere målarar og hente målarbyte
+    meters_manage: Importere, lese og rette målarar, og hente målarbyte
 modules:
   name:
     meters: Målarregister

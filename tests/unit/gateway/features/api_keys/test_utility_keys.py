@@ -31,6 +31,8 @@ def test_no_scope_changes_a_case() -> None:
     assert set(UTILITY_SCOPE_OF.values()) == set(get_args(UtilityScope))
     writes = [name for name in UTILITY_SCOPE_OF if not name.startswith("GET ")]
     assert [name for name in writes if "/webhooks" not in name] == [
+        "POST /api/v1/operator/meters",
+        "DELETE /api/v1/operator/meters/{number}/facts/{fact_id}",
         "POST /api/v1/operator/meter-exports",
         "POST /api/v1/operator/meters/import",
     ]

@@ -82,20 +82,24 @@ def start_appeal(
 
 
 def start_appeal_by_case(decided: LockedCase, appeal_case: LockedCase) -> None:
-    """File an appeal submitted as a separate case, using its long-text answers as the grounds.
+    """File an appeal submitted as a separate case.
 
-    One that staff register or reopen counts from its day of receipt.
+    One that staff register or reopen counts from its day of receipt. Another party's grounds stay
+    on their own case, where staff can shield, correct or cancel them before the applicant reads.
     """
-    form, sent_at = appeal_case.row.form, appeal_case.row.submitted_at
+    sent_at = appeal_case.row.submitted_at
     if sent_at and not appeal_case.by_firm:
         decided.registered = Registration(received_on=local_day(sent_at))
         appeal_case.note("link_appeal", {"case_id": decided.row.id, "number": decided.row.number})
-    texts = [
-        str(form[name])
-        for name, field in appeal_case.type.fields.items()
-        if field.type == "long_text" and form.get(name)
-    ]
-    start_appeal(decided, "\n\n".join(texts), appeal_case=appeal_case)
+    grounds = "" if appeal_case.row.is_registered else _grounds_of(appeal_case)
+    start_appeal(decided, grounds, appeal_case=appeal_case)
+
+
+def _grounds_of(appeal_case: LockedCase) -> str:
+    form, fields = appeal_case.row.form, appeal_case.type.fields.values()
+    return "\n\n".join(
+        str(form[x.name]) for x in fields if x.type == "long_text" and form.get(x.name)
+    )
 
 
 def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
@@ -120,7 +124,7 @@ def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
         prepared_at=work.now,
         again=appeal is not None and appeal.prepared_at is not None,
         body=appeal.body if appeal else None,
-        text=appeal.text if appeal else "",
+        text=(appeal.text or _grounds_of(case)) if appeal else "",
         received_at=appeal.received_at if appeal else None,
         decided_at=decided.decided_at,
         appellant=appeal.firm_name if appeal else "",

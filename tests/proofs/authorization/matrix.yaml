@@ -2097,8 +2097,15 @@
     GET /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}}
     POST /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}, form: {text: Uenig, received_on: "2020-01-15"}}
     POST /api/v1/operator/registered-cases/{case_id}/corrections: {body: {name: Pia Eier, reason: Feil navn}}
-    POST /api/v1/cases/{case_id}/actions/cancel_registration: {body: {reason: Dobbelt}}
     POST /api/v1/operator/unlinked-appeals/{case_id}/link: {body: {}}
+
+- rule: They cancel a registration, and roles that read no cases do not learn that it exists
+  of: operator
+  in: [caseworker, approver]
+  404: [blind, neighbour]
+  else: 403
+  routes:
+    POST /api/v1/cases/{case_id}/actions/cancel_registration: {body: {reason: Dobbelt}}
 
 - rule: Neither a firm's case nor an unknown appeal has a registration to change
   of: operator

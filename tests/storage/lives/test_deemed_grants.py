@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from services.cases.contract.operations.catalogue import GetCaseType
-from services.cases.contract.operations.deficiencies import RequestInformation
+from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.endings import ExtendCase
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import ListCases
-from services.cases.contract.operations.sent_letters import WithdrawLetter
+from services.cases.contract.operations.sent_letters import AcceptSupplement, WithdrawLetter
 from services.chassis.norway import end_of_day
 from tests.storage.lives.other_cases import days
 from tests.storage.lives.town import UTILITY
@@ -122,3 +122,15 @@ def test_an_interim_answer_promises_no_day_after_the_six_weeks(life):
     life.others.wait(0, "give_interim_answers")
 
     assert "6. januar 2027" in life.town.letter(case.case_id, "interim")
+
+
+def test_a_reply_to_a_letter_that_was_never_sent_does_not_restart_the_six_weeks(life):
+    others = life.others
+    case = others.register("UTSL", ago=30)
+    on = {"case_id": case.case_id}
+    others.call(AssignCase(**on))
+    asked = others.call(RequestInformation(**on, missing=[{"text": "Kart"}], severity="major"))
+    answer = {"item_id": asked.deficiencies[0].items[0].item_id, "text": "Vedlagt"}
+
+    assert others.receive(SupplementCase, case, answers=[answer]).deemed_at == case.deemed_at
+    assert others.call(AcceptSupplement(**on)).deemed_at == case.deemed_at

@@ -222,3 +222,19 @@ def test_an_appeal_that_never_reached_its_decision_is_listed_and_linked(life, ha
     others.call(LinkAppeal(case_id=own_case.case_id), "approver")
     assert others.reload(life.case).status == status
     assert life.call("staff", ListUnlinkedAppeals()).items == []
+
+
+def test_another_partys_grounds_stay_on_their_case_and_reach_the_appeal_body(life):
+    life.approve()
+    own = life.others.register("KLAGE", 0, followed_case=life.case.number, reasons="Jeg er syk")
+    life.others.call(AssignCase(case_id=own.case_id))
+    life.others.call(
+        PrepareAppeal(case_id=own.case_id, letter="Sendes videre", reason="Vi står fast")
+    )
+
+    shown = [
+        life.call("a", GetCase(**life.on)),
+        *map(life.town.read, life.others.entries(life.case, "a")),
+    ]
+    assert "Jeg er syk" not in str(shown)
+    assert "Jeg er syk" in life.town.letter(own.case_id, "appeal")

@@ -15,7 +15,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer
 from services.cases.domain.submissions import with_files
 from services.cases.model import LetterItem
-from services.cases.store import documents, letters, submissions
+from services.cases.store import clocks, documents, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
 
@@ -84,6 +84,9 @@ def _answer_letter(
     items = letters.list_items(case.work.session, letter) if letter else []
     if letter:
         on_behalf.ensure_received_after(case, letter.sent_at, "received_before_letter")
+    if letter and letter.unposted and case.row.deemed_at:  # only a sent letter restarts six weeks
+        since = clocks.complete_before_wait(case.work.session, case.row)
+        case.row.complete_at = case.row.complete_at or since
     by_id = {item.id: item for item in items if item.state in {"open", "answered"}}
     _ensure_not_answered_meanwhile(by_id, answers)
     form, replaced = dict(case.row.form), dict[str, str]()

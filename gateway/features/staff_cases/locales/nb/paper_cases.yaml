@@ -38,7 +38,7 @@ from_applicant:
   submit: Registrer
   registered: Mottatt {day}. Registrert av {name}.
   registered_by: registrert av {name}
-  by_other_party: Fra en annen part enn søkeren.
+  by_other_party: Fra en annen part enn søkeren. Klagen er en egen sak, og søkeren kan be om å få se den.
   appeal_too: Vil dere også klage, skriver dere klagen under Meldinger innen klagefristen. Da behandler vi klagene sammen.
   more_appeals: Kommer det flere klager, legger du dem til som dokumenter og behandler dem sammen.
   other_than: Klage fra en annen enn {name}

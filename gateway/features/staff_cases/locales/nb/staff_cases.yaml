@@ -27,7 +27,7 @@ register_case:
   no_fee: Ingen pris, så ingen gebyr
   applicant: Søker
   correct: Rett navn, adresse eller svar
-  correct_lead: Brev som alt er skrevet, endres ikke. De får et forsideark med riktig navn og adresse når de skrives ut.
+  correct_lead: Brev som alt er skrevet, endres ikke. De får et forsideark med riktig navn og adresse når de skrives ut. Et gebyr som alt er i fakturagrunnlaget, beholder navnet og adressen, så si fra til faktureringen.
   correct_reason: Hvorfor rettes det?
   correct_submit: Lagre rettingen
   internal: Bare ansatte kan lese det.

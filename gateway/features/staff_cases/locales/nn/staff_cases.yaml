@@ -27,7 +27,7 @@ register_case:
   no_fee: Ingen pris, så ikkje gebyr
   applicant: Søkjar
   correct: Rett namn, adresse eller svar
-  correct_lead: Brev som alt er skrivne, blir ikkje endra. Dei får eit framsideark med rett namn og adresse når dei blir skrivne ut.
+  correct_lead: Brev som alt er skrivne, blir ikkje endra. Dei får eit framsideark med rett namn og adresse når dei blir skrivne ut. Eit gebyr som alt er i fakturagrunnlaget, held på namnet og adressa, så sei frå til faktureringa.
   correct_reason: Kvifor blir det retta?
   correct_submit: Lagre rettinga
   internal: Berre tilsette kan lese det.

@@ -69,11 +69,13 @@ class Import:
             self.counts["new"] += 1
             self.facts.append(last)
             return
+        stored = {each[:-1] for each in known}  # whenever it was recorded
+        if last.kind == "imported" and any(each.kind == "corrected" for each in known):
+            rows = [each for each in rows if each[:-1] not in stored]  # staff have seen the others
         before, after = derive(known) if known else None, derive([*known, *rows])
         before = before and before._replace(is_imported=True)
         if after != before:
             self.changed.append(after)
-        stored = {each[:-1] for each in known}  # whenever it was recorded
         self.facts += [x for x in rows if x[:-1] not in stored or (x is last and after != before)]
         if reason := why_ignored(last, after):
             day = after.removed_on or after.read_on

@@ -18,7 +18,7 @@ from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.meters import MeterWork, MeterWorkField
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.references import APPROVED
-from services.cases.meters import swaps
+from services.cases.meters import register, swaps
 from services.cases.meters.model import MeterJob
 from services.cases.meters.warnings import about_meters
 from services.cases.store import access, submissions
@@ -53,11 +53,13 @@ def view(case: GuardedCase) -> MeterWork | None:
         values=values,
         missing=job.missing if job else missing,
         is_waiting=bool(job and job.is_waiting),
+        repeats=job.repeats if job and not case.by_firm else "",
     )
 
 
 def report(case: LockedCase, request: ReportMeterWork) -> None:
     """Store the answers in the form and the journal, and bring a finished job's line up to date."""
+    register.lock(case.work.session, case.row.utility)
     row, allowed = case.row, view(case)
     given = request.model_dump(exclude={"case_id", "sure"}, exclude_none=True)
     if allowed is None or given.keys() - allowed.values.keys():
@@ -76,7 +78,10 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
         job.done_on = done_on
     if job:
-        swaps.settle(case, job)
+        swaps.settle(case, job, even_if_repeated=request.sure and not (rows or case.by_firm))
+    if job and job.repeats and not rows:  # staff ask to bill it as it is
+        doubt = FieldError(field="sure", code="meter_job_repeated", facts={"value": job.repeats})
+        raise InvalidRequest(errors=[doubt])
     missing = job.missing if job else swaps.missing_answers(case)
     if (job or case.by_firm) and (
         errors := [FieldError(field=x, code="missing") for x in missing if x in allowed.values]

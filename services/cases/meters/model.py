@@ -78,6 +78,10 @@ class MeterJob(Base):
     utility: Mapped[str]
     done_on: Mapped[date | None]
     missing: Mapped[list[MeterWorkField]] = mapped_column(ARRAY(Text))
+    line: Mapped[MeterSwapView | None] = mapped_column(Json(MeterSwapView))
+    """What the job says, once it is complete. The register has its facts."""
+    repeats: Mapped[str] = mapped_column(default="")
+    """The number of the case that has billed the same job, while this one's line is held back."""
     is_waiting: Mapped[bool]
     """Whether billing lacks a complete line, and staff have not said that it needs none."""
 

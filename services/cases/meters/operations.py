@@ -162,6 +162,7 @@ def report_meter_work(request: ReportMeterWork, work: Work) -> CaseView:
 
 def dismiss_meter_job(request: DismissMeterJob, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
+    register.lock(work.session, case.row.utility)
     job = work.session.get(MeterJob, case.row.id)
     if job is None or not job.is_waiting:
         raise ActionNotOpen(action="dismiss_meter_job", status=case.row.status, reason="status")

@@ -24,30 +24,19 @@ _ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+|\d[.,]\d+E\d+", re.IGNORECASE)
 _WHOLE = re.compile(r"(\d{1,40})(?:[.,]00?)?")
 _HYPHENATED = re.compile(r"\d{1,5} ?- ?\d{1,5}")
 _POST_BOX = ("postboks", "pb", "boks")
-_NOT_IN_USE = frozenset(
-    {
-        *(
-            "nedtatt",
-            "nedteken",
-            "demontert",
-            "fjernet",
-            "fjerna",
-            "byttet",
-            "utskiftet",
-            "kassert",
-        ),
-        *(
-            "utgatt",
-            "inaktiv",
-            "ikkeibruk",
-            "ikkjeibruk",
-            "avsluttet",
-            "nei",
-            "removed",
-            "inactive",
-        ),
-    }
+_IN_USE = (
+    "aktiv",
+    "ibruk",
+    "idrift",
+    "montert",
+    "installert",
+    "ok",
+    "ja",
+    "active",
+    "inuse",
+    "true",
 )
+_TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}")
 _NOTHING = ("", "-", "\N{EN DASH}")
 
 
@@ -66,14 +55,17 @@ class RowReader:
         number = _whole(" ".join(row.get("number", "").split()).lstrip("'"))
         if _ROUNDED.fullmatch(number):
             _refuse("number", "meter_number_rounded")
+        if _TWO_NUMBERS.search(number):
+            _refuse("number", "meter_numbers_several")
         if not (key := meter_key(number)) or len(number) > MAX_NUMBER or not number.isprintable():
             _refuse("number", "meter_number_invalid")
         place, reading = self._place(row), self._reading(row.get("reading", ""))
         read_on, removed_on = self._day(row, "read_on"), self._day(row, "removed_on")
         if read_on and removed_on and read_on > removed_on + timedelta(days=366):
             _refuse("removed_on", "meter_removed_before_read")
-        if "status" in row and folded(row["status"]) in _NOT_IN_USE and not removed_on:
-            _refuse("status", "meter_removal_undated")
+        status = row.get("status", "")
+        if not (removed_on or status in ("", "1") or folded(status) in _IN_USE):
+            _refuse("status", "meter_status_unknown", value=status[:MAX_NUMBER])
         return Fact(key, number, self.kind, place, reading, read_on, removed_on, self.today)
 
     def _place(self, row: Mapping[str, str]) -> Place:
@@ -142,7 +134,7 @@ def _plot(row: Mapping[str, str]) -> tuple[str, str, int, int]:
         whole = parts["gnr"]
         found = parse(whole.replace("-", "/") if _HYPHENATED.fullmatch(whole) else whole)
         if not isinstance(found, CadastralNumber):
-            _refuse("gnr", "meter_place_missing")
+            _refuse("gnr", "meter_plot_invalid", value=whole[:MAX_NUMBER])
         parts["gnr"] = ""
         for name, value in vars(found).items():
             if value and parts[name] and parts[name].lstrip("0") != str(value).lstrip("0"):

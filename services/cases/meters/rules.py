@@ -103,15 +103,18 @@ def derive(facts: Sequence[Fact]) -> Meter:
     return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
 
 
-def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, bool, object, Fact]]:
-    """Yield sort keys. A row without a date amends the earlier rows, but no later swap."""
+def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, int, object, Fact]]:
+    """Yield sort keys. On one day, cases come first, then imported rows, then corrections.
+
+    A row without a date amends the earlier rows, but no later swap.
+    """
     latest = date.min
     for position, fact in enumerate(facts):
         if fact.is_from_case:
-            yield fact.day or date.min, False, repr(fact[:-1]), fact
+            yield fact.day or date.min, 0, repr(fact[:-1]), fact
         else:
             latest = max(latest, fact.day or latest)
-            yield fact.day or latest, True, position, fact
+            yield fact.day or latest, 2 if fact.kind == "corrected" else 1, position, fact
 
 
 def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:

@@ -62,7 +62,7 @@ def may_compare(work: Work, key: str, stored: float, reading: float) -> bool:
 
 def list_waiting(session: Session, utility: str) -> WaitingMeterJobs:
     rows = session.execute(
-        select(MeterJob.case_id, Case.number, Case.place, MeterJob.missing)
+        select(MeterJob.case_id, Case.number, Case.place, MeterJob.missing, MeterJob.repeats)
         .join(Case, Case.id == MeterJob.case_id)
         .where(MeterJob.utility == utility, MeterJob.is_waiting)
         .order_by(Case.number)

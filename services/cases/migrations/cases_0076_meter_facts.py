@@ -47,6 +47,8 @@ CREATE TABLE meter_job (
     utility text NOT NULL,
     done_on date,
     missing text[] NOT NULL,
+    line jsonb,
+    repeats text NOT NULL,
     is_waiting boolean NOT NULL,
     CONSTRAINT pk_meter_job PRIMARY KEY (case_id));
 CREATE INDEX ix_meter_job_waiting ON meter_job (utility) WHERE is_waiting
@@ -123,7 +125,7 @@ HAVING max(removed_on) >= coalesce(max(read_on) FILTER (WHERE removed_on IS NULL
 
 JOBS = """
 INSERT INTO meter_job
-SELECT c.id, c.utility, coalesce(h.done_on, c.completed_on), missing,
+SELECT c.id, c.utility, coalesce(h.done_on, c.completed_on), missing, h.line, '',
     h.case_id IS NULL OR missing <> '{}'
 FROM (
     SELECT utility, min(sent_order) AS since FROM "case"

@@ -108,9 +108,8 @@ def test_the_register_depends_on_what_is_accepted_and_not_on_the_order(life, ste
     registered = {x.number for x in found if not x.removed_on}
     assert registered == set(map(house.number, in_use))
     lines = [line for case in house.cases for line in billed(life, case)]
-    assert Counter(x.case_number for x in lines) == Counter(
-        house.cases[n].number for n in house.accepted
-    )
+    jobs = {(house.number(old) or "", house.number(new) or "") for old, new, _ in accepted}
+    assert Counter((x.old_number, x.new_number) for x in lines) == Counter(jobs)
     fitted, removed = ({getattr(x, name) for x in lines} for name in ("new_number", "old_number"))
     assert registered == {house.number(1), house.number(2), *fitted} - removed - {""}
     everything = life.call("staff", ListMeters(limit=5000)).items
@@ -198,3 +197,22 @@ def test_a_swap_at_an_address_that_was_never_imported_questions_no_neighbour(lif
     accept(life, on_paper(life))
 
     assert doubts(life, "2000", 5) == []
+
+
+def test_a_swap_that_is_reported_twice_is_billed_once_also_if_the_first_is_undone(life):
+    first, second = (accept(life, on_paper(life)) for _ in range(2))
+    assert [len(billed(life, each)) for each in (first, second)] == [1, 0]
+    assert f"Samme jobb som i {first.number}" in life.town.shown("/malere")
+
+    life.others.call(DismissMeterJob(case_id=second.case_id))
+    life.others.call(ReopenNotice(case_id=first.case_id, reason="Meldt to ganger"))
+    assert [len(billed(life, each)) for each in (first, second)] == [0, 1]
+
+
+def test_staff_can_confirm_a_job_that_looks_repeated(life):
+    _, second = (accept(life, on_paper(life)) for _ in range(2))
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        life.call("staff", ReportMeterWork(case_id=second.case_id))
+    life.call("staff", ReportMeterWork(case_id=second.case_id, sure=True))
+
+    assert (len(billed(life, second)), waiting(life)) == (1, {})

@@ -140,3 +140,12 @@ def test_the_downloaded_register_keeps_its_numbers_and_can_be_imported_again(lif
     numbers = [each.value for each in openpyxl.load_workbook(io.BytesIO(content)).active["A"]]
     assert numbers[1:] == ["00712345", "7359990012345678"]
     assert upload(life, content)["counts"] == {"unchanged": 2}
+
+
+@pytest.mark.parametrize("read_on", ["31.12.2025", ""])
+def test_importing_the_same_file_again_leaves_a_correction(life, read_on):
+    load(life, row := ROW | {"read_on": read_on})
+    life.call("staff", CorrectMeter(**row | {"reading": "50", "address": "Storgata 22"}))
+
+    assert load(life, row) == {"ignored": 1}
+    assert [x.reading for x in register(life, "Storgata 22").values()] == [50]

@@ -194,6 +194,8 @@ class MeterWork(Message):
     missing: list[MeterWorkField]
     is_waiting: bool
     """Whether the job is finished, and on the list of those that billing lacks."""
+    repeats: str = ""
+    """For staff, the number of the case that has billed the same job, if any."""
 
 
 class WaitingMeterJob(Message):
@@ -203,7 +205,9 @@ class WaitingMeterJob(Message):
     number: str
     place: str
     missing: list[MeterWorkField]
-    """Empty for a job that an earlier release did not export, which staff must confirm."""
+    """Empty if it repeats another, or if an earlier release did not export it."""
+    repeats: str
+    """The number of the case that has billed the same job, if any."""
 
 
 class WaitingMeterJobs(Message):

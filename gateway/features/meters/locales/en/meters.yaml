@@ -28,7 +28,7 @@ meters:
   source: Case or action
   withdraw: Delete this entry
   correct: Correct the meter
-  correct_help: The entry with the latest date counts. Without a date, you do not override what a case has reported.
+  correct_help: The entry with the latest date counts. Without a date, you do not override what a case has reported. Correct the billing system too, or the fault returns with the next reading.
   cadastral_number: Cadastral number
   seen_on: Read or seen in use on
   save_correction: Save the correction
@@ -36,6 +36,7 @@ meters:
   waiting: Finished jobs that billing lacks
   missing: Missing
   not_exported: Not in any file
+  repeats: The same job as in {number}
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
@@ -113,15 +114,18 @@ field:
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
   meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?
   meter_date_ahead: The date is in the future.
+  meter_status_unknown: "\"{value}\" does not say that the meter is in use. Give its date of removal, or leave the column out."
+  meter_numbers_several: The cell has several numbers. Give each meter a row.
+  meter_plot_invalid: "\"{value}\" is not a cadastral number such as 164/123. The spreadsheet may have turned it into a date."
+  meter_job_repeated: The same job has already gone to billing from {value}.
   meter_date_early: The date is long before the case came in. Check the year.
-  meter_removal_undated: The meter is not in use, but the row has no date of removal.
   meter_removed_before_read: The meter was read more than a year after it was removed.
   meter_twice: The same meter is at different places, on lines {lines}.
   meter_was_removed: The meter was removed on {day}. Only a later reading puts it back in use.
   meter_used_later: The meter has been read or fitted since this date.
-  meter_moved_later: A later entry has the meter at {place}.
-  meter_read_later: The register has a later reading.
-  meter_reading_undated: Without a date, the reading cannot lower one that has a date.
+  meter_moved_later: A correction or a later entry has the meter at {place}.
+  meter_read_later: The register has a corrected or later reading.
+  meter_reading_undated: Without a date, the reading cannot replace a correction, or lower one that has a date.
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.
   meter_place_missing: Enter an address, or both gnr. and bnr. as numbers.

@@ -28,7 +28,7 @@ meters:
   source: Sak eller handling
   withdraw: Slett opplysningen
   correct: Rett måleren
-  correct_help: Opplysningen med nyest dato gjelder. Uten dato overstyrer du ikke det en sak har meldt.
+  correct_help: Opplysningen med nyest dato gjelder. Uten dato overstyrer du ikke det en sak har meldt. Rett også i fakturasystemet, ellers kommer feilen tilbake med neste avlesning.
   cadastral_number: Matrikkelnummer
   seen_on: Avlest eller sett i bruk
   save_correction: Lagre rettelsen
@@ -36,6 +36,7 @@ meters:
   waiting: Ferdige jobber som faktureringen mangler
   missing: Mangler
   not_exported: Er ikke med i noen fil
+  repeats: Samme jobb som i {number}
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
@@ -113,15 +114,18 @@ field:
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
   meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?
   meter_date_ahead: Datoen er fram i tid.
+  meter_status_unknown: «{value}» sier ikke at måleren er i bruk. Oppgi når den ble tatt ned, eller velg bort kolonnen.
+  meter_numbers_several: Cellen har flere numre. Gi hver måler sin rad.
+  meter_plot_invalid: «{value}» er ikke et matrikkelnummer som 164/123. Regnearket kan ha gjort det om til en dato.
+  meter_job_repeated: Samme jobb er alt sendt til fakturering fra {value}.
   meter_date_early: Datoen er lenge før saken kom inn. Sjekk årstallet.
-  meter_removal_undated: Måleren er ikke i bruk, men raden har ingen dato for når den ble tatt ned.
   meter_removed_before_read: Måleren er avlest over et år etter at den ble tatt ned.
   meter_twice: Samme måler står på ulike steder, på linje {lines}.
   meter_was_removed: Måleren ble tatt ned {day}. Bare en senere avlesning tar den i bruk igjen.
   meter_used_later: Måleren er avlest eller montert etter denne datoen.
-  meter_moved_later: En nyere opplysning har måleren på {place}.
-  meter_read_later: Registeret har en nyere avlesning.
-  meter_reading_undated: Uten dato kan ikke standen senke en avlesning med dato.
+  meter_moved_later: En rettelse eller en nyere opplysning har måleren på {place}.
+  meter_read_later: Registeret har en rettet eller nyere avlesning.
+  meter_reading_undated: Uten dato kan ikke standen erstatte en rettelse, eller senke en avlesning med dato.
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.
   meter_place_missing: Skriv en adresse, eller både gnr. og bnr. som tall.

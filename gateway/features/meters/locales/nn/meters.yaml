@@ -28,7 +28,7 @@ meters:
   source: Sak eller handling
   withdraw: Slett opplysninga
   correct: Rett målaren
-  correct_help: Opplysninga med nyast dato gjeld. Utan dato overstyrer du ikkje det ei sak har meldt.
+  correct_help: Opplysninga med nyast dato gjeld. Utan dato overstyrer du ikkje det ei sak har meldt. Rett òg i fakturasystemet, elles kjem feilen att med neste avlesing.
   cadastral_number: Matrikkelnummer
   seen_on: Avlesen eller sett i bruk
   save_correction: Lagre rettinga
@@ -36,6 +36,7 @@ meters:
   waiting: Ferdige jobbar som faktureringa manglar
   missing: Manglar
   not_exported: Er ikkje med i noka fil
+  repeats: Same jobb som i {number}
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
@@ -113,15 +114,18 @@ field:
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
   meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?
   meter_date_ahead: Datoen er fram i tid.
+  meter_status_unknown: «{value}» seier ikkje at målaren er i bruk. Oppgi når han vart teken ned, eller vel bort kolonnen.
+  meter_numbers_several: Cella har fleire nummer. Gi kvar målar si rad.
+  meter_plot_invalid: «{value}» er ikkje eit matrikkelnummer som 164/123. Reknearket kan ha gjort det om til ein dato.
+  meter_job_repeated: Same jobb er alt send til fakturering frå {value}.
   meter_date_early: Datoen er lenge før saka kom inn. Sjekk årstalet.
-  meter_removal_undated: Målaren er ikkje i bruk, men rada har ingen dato for når han vart teken ned.
   meter_removed_before_read: Målaren er avlesen over eit år etter at han vart teken ned.
   meter_twice: Same målar står på ulike stader, på linje {lines}.
   meter_was_removed: Målaren vart teken ned {day}. Berre ei seinare avlesing tek han i bruk igjen.
   meter_used_later: Målaren er avlesen eller montert etter denne datoen.
-  meter_moved_later: Ei nyare opplysning har målaren på {place}.
-  meter_read_later: Registeret har ei nyare avlesing.
-  meter_reading_undated: Utan dato kan ikkje standen senke ei avlesing med dato.
+  meter_moved_later: Ei retting eller ei nyare opplysning har målaren på {place}.
+  meter_read_later: Registeret har ei retta eller nyare avlesing.
+  meter_reading_undated: Utan dato kan ikkje standen erstatte ei retting, eller senke ei avlesing med dato.
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.
   meter_place_missing: Skriv ei adresse, eller både gnr. og bnr. som tal.

@@ -64,6 +64,8 @@ def test_a_variant_gives_the_same_meter(name):
     ("row", "code"),
     [
         ("1,23457E+11;Vei 1", "meter_number_rounded"),
+        ("710010 / 710011;Vei 1", "meter_numbers_several"),
+        ("1;Vei 1;2026-03-12", "meter_plot_invalid"),
         ("7E+11;Vei 1", "meter_number_rounded"),
         ("1;Nordgård", "meter_house_missing"),
         ("1;Vei 12-3", "meter_house_missing"),
@@ -126,7 +128,7 @@ def test_a_month_first_date_anywhere_refuses_the_file():
 )
 def test_of_several_years_the_latest_that_has_a_value_is_read(headers):
     header = ";".join(f"Stand {each}" for each in headers.split(";"))
-    content = f"Målernr;Adresse;{header}\n1;Vei 1;400;100;250\n2;Vei 2;;100;250".encode()
+    content = f"Målernr;Adresse;{header}\n1;Vei 1;400;100;250\n2;Vei 2;-;100;250".encode()
 
     assert [each.reading for each in read_all(content)] == [400, 250]
 
@@ -160,6 +162,8 @@ def test_a_reading_and_its_date_come_from_the_same_year():
     assert [(x.reading, x.read_on) for x in rows] == [(250, None), (100, date(2025, 12, 1))]
 
 
-def test_a_meter_whose_status_is_removed_is_not_imported_as_in_use():
+@pytest.mark.parametrize("status", ["Nedtatt", "Ikke aktiv", "På lager", "0"])
+def test_only_a_status_that_says_so_is_imported_as_in_use(status):
+    assert read(b"Meter number;Address;Status\n1;Vei 1;I bruk").removed_on is None
     with pytest.raises(InvalidRequest):
-        read("Målernr;Adresse;Status\n1;Vei 1;Nedtatt".encode())
+        read(f"Målernr;Adresse;Status\n1;Vei 1;{status}".encode())

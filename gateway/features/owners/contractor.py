@@ -73,12 +73,16 @@ async def read_owner_letter(request: Request, caller: Public, secret: str, kind:
 @on_refusal(show_owner_page)
 async def answer_as_owner(request: Request, caller: Public, secret: str) -> Response:
     form = await read_form(request)
+    if confirms := form.text("go") == "confirm":
+        case = await caller.call(GetOwnerPage(secret=secret))
+        if (await caller.call(GetShieldedParts(case_id=case.case_id))).anything:
+            return redirect(f"/eier/{secret}")  # it says why the hidden facts cannot be confirmed
     await submit(
         request,
         caller,
         AnswerAsOwner,
         secret=secret,
-        confirms=form.text("go") == "confirm",
+        confirms=confirms,
         reason=form.text("reason"),
     )
     return redirect(f"/eier/{secret}")

@@ -73,7 +73,8 @@ class Consent:
     @property
     def is_recipient_fixed(self) -> bool:
         """Whether only staff may choose another recipient."""
-        return bool(self.own_answers) or self.state == "objected"
+        is_awaited = self.owner.is_chosen_by_staff and self.is_open
+        return is_awaited or bool(self.own_answers) or self.state == "objected"
 
     @property
     def is_open(self) -> bool:

@@ -40,7 +40,7 @@ def send_owner_link(request: SendOwnerLink, work: Work) -> CaseView:
     if sent >= rules.MAX_LINKS_BY_FIRM:
         raise _refused("mobile", "owner_links_spent")
     if contact != owner.contact:
-        store.OWNER.set(row, owner.redirected(contact))
+        store.OWNER.set(row, owner.redirected(contact, by_staff=not case.by_firm))
         row.plugin_task = Consent(case).firm_task
     links.send(case, outcome_of(row), by=work.actor)
     return case.view()

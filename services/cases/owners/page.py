@@ -7,7 +7,13 @@ from itertools import takewhile
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.visible import VisibleCase, shared_fields
 from services.cases.catalogue.receipt import kind_of_work
-from services.cases.contract.types.owners import OWNER_LETTERS, OwnerDecision, OwnerPage, OwnerState
+from services.cases.contract.types.owners import (
+    OWNER_LETTERS,
+    AppealResult,
+    OwnerDecision,
+    OwnerPage,
+    OwnerState,
+)
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import Withheld
 from services.cases.fees import charges
@@ -17,6 +23,8 @@ from services.cases.owners.outcomes import outcome_of
 from services.cases.repair_orders import notices
 from services.cases.repair_orders.store import TERMS
 from services.cases.store import cases
+
+_LOST: dict[str, AppealResult] = {"uphold_decision": "upheld", "reject_appeal": "rejected"}
 
 
 def page_of(case: VisibleCase) -> OwnerPage:
@@ -29,7 +37,7 @@ def page_of(case: VisibleCase) -> OwnerPage:
         number=row.number or "",
         type_title=row.type_title,
         summary=case.type.definition.summary,
-        place=row.place,
+        place="\n".join(each.line for each in case.type.properties(row.form)) or row.place,
         firm=row.firm.name if row.firm_id else "",
         fee=charges.due_for(case.work.session, row),
         status=row.status,
@@ -44,6 +52,7 @@ def page_of(case: VisibleCase) -> OwnerPage:
         work="" if terms else f"{kind_of_work(case.type, form)}\n{described}".strip(),
         answer=consent.own_answer and consent.own_answer.model_copy(update={"recipient": ""}),
         is_asked_again=bool(consent.own_answers) and consent.own_answer is None,
+        appeal_result=_appeal_result(case),
         has_earlier_decision=bool(row.earlier_decisions),
         reports_repair=notices.is_notice(case),
         answer_by=links.due_on(case),
@@ -76,6 +85,16 @@ def _decision(case: GuardedCase) -> OwnerDecision | None:
         appeal_weeks=case.type.definition.appeal_weeks,
         appeal_body=case.appeal_body,
     )
+
+
+def _appeal_result(case: GuardedCase) -> AppealResult:
+    """Return how the last appeal against the present decision ended, if it was lost."""
+    decided_at = case.row.decided_at
+    if not (case.row.appeal and case.row.decision and decided_at):
+        return ""
+    history = reversed(cases.list_history(case.work.session, case.row.id))
+    since = takewhile(lambda step: step.at >= decided_at, history)
+    return next((_LOST[step.action] for step in since if step.action in _LOST), "")
 
 
 def _letters(case: GuardedCase) -> dict[str, str]:

@@ -43,15 +43,18 @@ class Owner(BaseModel):
 
     must_confirm: bool = False
     contact: str = ""
+    is_chosen_by_staff: bool = False
     generation: str = Field(default_factory=new_id)
     """Links of another generation are invalid."""
     asked_about: Subject | None = None
     """What the links of this generation ask about."""
     sent_at: datetime | None = None
 
-    def redirected(self, contact: str) -> Owner:
+    def redirected(self, contact: str, *, by_staff: bool = False) -> Owner:
         """Return the owner with this recipient, and with the earlier links ended."""
-        return self.model_copy(update={"contact": contact, "generation": new_id(), "sent_at": None})
+        is_chosen = by_staff or (self.is_chosen_by_staff and contact == self.contact)
+        recipient = {"contact": contact, "is_chosen_by_staff": is_chosen}
+        return self.model_copy(update={**recipient, "generation": new_id(), "sent_at": None})
 
 
 def state_of(owner: Owner, answers: Sequence[OwnerAnswerView]) -> OwnerState:

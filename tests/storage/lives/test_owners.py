@@ -8,7 +8,13 @@ from datetime import timedelta
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
-from services.cases.contract.operations.appeals import AppealDecision, OverturnDecision
+from services.cases.contract.operations.appeals import (
+    AppealDecision,
+    OverturnDecision,
+    PrepareAppeal,
+    SendOnAppeal,
+    UpholdDecision,
+)
 from services.cases.contract.operations.case_rules import AddCaseRule
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import WithdrawCase
@@ -420,3 +426,45 @@ def test_a_corrected_contact_gets_the_decision_in_place_of_one_who_objected(life
 
     assert life.town.mail_to("per@liv.example") == before
     assert "godkjent" in life.town.mail_to("kari@liv.example")[-1]
+
+
+def test_the_owner_sees_every_property_that_a_confirmation_covers(life, asked):
+    [place] = asked.values["properties"]
+    case = life.town.submit(
+        "SAN",
+        owner_email="kari@liv.example",
+        properties=[place, place | {"bnr": 9, "address": "Nabovei 9"}],
+    )
+
+    assert "Nabovei 9" in shown_to_owner(life, case.case_id)
+
+
+def test_a_firm_cannot_replace_the_recipient_whom_staff_chose(life):
+    life.ask_owner("staff", "ekte@liv.example")
+
+    with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
+        life.ask_owner("a", "kompis@liv.example")
+
+
+def test_an_owner_is_not_asked_to_confirm_what_a_shielding_hides(life):
+    life.ask_owner("a")
+    life.shield(life.entries[1].document_id, "public")
+
+    page = shown_to_owner(life)
+    assert ("Ja, jeg bekrefter" in page, "kan ikke vise hva du skal bekrefte" in page) == (
+        False,
+        True,
+    )
+
+
+def test_the_link_of_an_upheld_order_gives_the_result_and_offers_no_appeal(life):
+    others = life.others
+    case = others.order_repair(others.give_notice(email="per@liv.example").case_id)
+    on = {"case_id": case.case_id}
+    others.receive(AppealDecision, case, text="Ikke min ledning")
+    others.call(PrepareAppeal(**on, letter="Sendes videre", reason="Vi står fast"))
+    others.call(SendOnAppeal(**on))
+    others.call(UpholdDecision(**on, reason="Stadfestet"))
+
+    page = shown_to_owner(life, case.case_id)
+    assert ("Klagen er avgjort" in page, "Du kan klage" in page) == (True, False)

@@ -37,6 +37,7 @@ OwnerOutcome = Literal[
 
 `repaired` is an advance notice that was followed before any order was issued.
 """
+AppealResult = Literal["", "upheld", "rejected"]
 OwnerNews = Literal[OwnerOutcome, "reopened", "upheld", "set_aside", "resumed"]
 
 
@@ -172,6 +173,8 @@ class OwnerPage(Message):
     """This recipient's latest answer, if it still applies."""
     is_asked_again: bool = False
     """Whether the case has changed since this recipient confirmed it."""
+    appeal_result: AppealResult = ""
+    """How an appeal against the present decision was lost, if one was."""
     has_earlier_decision: bool = False
     reports_repair: bool = False
     """Whether the case is a notice of work after a repair order."""

@@ -77,6 +77,10 @@ owner:
     waiting: Ask the owner to answer the link, or upload a signed authority.
     objected: Talk to the owner. If you agree, the owner can confirm with the link. If not, withdraw the case or write to us.
   not_sent: The owner has no working link.
+  cannot_confirm: Something in the case is shielded, so we cannot show what you would confirm. Give the firm a signed authority, or contact us.
+  appeal_upheld: The appeal is decided, and the decision remains in force. Contact us if you have not received the reasons.
+  appeal_rejected: The appeal was rejected, and the decision remains in force. Contact us if you have not received the reasons.
+  refused_finally: The case is not approved. Ask the firm what must change.
   correction_ends_link: If you correct the name or the property, the owner's link may end. In that case, send a new one from the case.
   answers_spent: You cannot answer again here. Contact us if you want to add anything.
   to_customer: Send to the customer

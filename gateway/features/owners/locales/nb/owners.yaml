@@ -77,6 +77,10 @@ owner:
     waiting: Be eieren svare på lenken, eller last opp en underskrevet fullmakt.
     objected: Snakk med eieren. Blir dere enige, kan eieren bekrefte med lenken. Hvis ikke, kan dere trekke saken eller skrive til oss.
   not_sent: Eieren har ingen lenke som virker.
+  cannot_confirm: Noe i saken er skjermet, så vi kan ikke vise hva du skal bekrefte. Gi foretaket en underskrevet fullmakt, eller ta kontakt med oss.
+  appeal_upheld: Klagen er avgjort, og vedtaket gjelder fortsatt. Ta kontakt med oss hvis du ikke har fått begrunnelsen.
+  appeal_rejected: Klagen er avvist, og vedtaket gjelder fortsatt. Ta kontakt med oss hvis du ikke har fått begrunnelsen.
+  refused_finally: Saken er ikke godkjent. Snakk med foretaket om hva som må endres.
   correction_ends_link: Retter du navnet eller eiendommen, kan eierens lenke slutte å virke. Send i så fall en ny fra saken.
   answers_spent: Du kan ikke svare flere ganger her. Ta kontakt med oss hvis du vil legge til noe.
   to_customer: Send til kunden

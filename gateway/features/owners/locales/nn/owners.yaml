@@ -77,6 +77,10 @@ owner:
     waiting: Be eigaren svare på lenkja, eller last opp ei underskriven fullmakt.
     objected: Snakk med eigaren. Blir de samde, kan eigaren stadfeste med lenkja. Om ikkje, kan de trekkje saka eller skrive til oss.
   not_sent: Eigaren har inga lenkje som verkar.
+  cannot_confirm: Noko i saka er skjerma, så vi kan ikkje vise kva du skal stadfeste. Gi føretaket ei underskriven fullmakt, eller ta kontakt med oss.
+  appeal_upheld: Klaga er avgjord, og vedtaket gjeld framleis. Ta kontakt med oss om du ikkje har fått grunngivinga.
+  appeal_rejected: Klaga er avvist, og vedtaket gjeld framleis. Ta kontakt med oss om du ikkje har fått grunngivinga.
+  refused_finally: Saka er ikkje godkjend. Snakk med føretaket om kva som må endrast.
   correction_ends_link: Rettar du namnet eller eigedomen, kan lenkja til eigaren slutte å verke. Send i så fall ei ny frå saka.
   answers_spent: Du kan ikkje svare fleire gonger her. Ta kontakt med oss om du vil leggje til noko.
   to_customer: Send til kunden

@@ -76,8 +76,10 @@ def list_near(
 
 
 def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
-    """Return the meters in use at a place. A flat's own meter excludes the building's."""
-    there = [each for each in meters if not each.removed_on and each.place.may_be(place)]
+    """Return the meters in use at an imported place. A flat's own meter excludes the building's."""
+    ever_there = [each for each in meters if each.place.may_be(place)]
+    is_complete = any(each.is_imported for each in ever_there)
+    there = [each for each in ever_there if is_complete and not each.removed_on]
     own = [x for x in there if street_of(x.place.address).flat and street_of(place.address).flat]
     return own or there
 

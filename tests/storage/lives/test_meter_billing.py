@@ -196,7 +196,7 @@ def test_a_meter_that_was_read_after_its_removal_is_listed(life):
 def test_a_swap_at_an_address_that_was_never_imported_questions_no_neighbour(life):
     accept(life, on_paper(life))
 
-    assert doubts(life, "2000", 5) == []
+    assert (doubts(life, "2000", 5), look_up(life)) == ([], None)
 
 
 def test_a_swap_that_is_reported_twice_is_billed_once_also_if_the_first_is_undone(life):

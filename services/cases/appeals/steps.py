@@ -153,10 +153,12 @@ def handle_appeal(
     if sets_aside:
         case.set_decision_aside()
     body = row.appeal.body if row.appeal else None
-    record = records.of_step(case.last_step, reason)
+    # The applicant is owed the reasons for losing the decision. Others concern the appellant.
+    shown = reason if sets_aside or not is_other else ""
+    record = records.of_step(case.last_step, shown)
     if is_other and step == "withdrawn":
         _notify_person(case, "notify_of_withdrawn_appeal")
-    case.emit(AppealHandled, step=step, reason=reason, body=body, record=record)
+    case.emit(AppealHandled, step=step, reason=shown, body=body, record=record)
     if sets_aside:
         LockedOrder.end_all(case, reason)
     handle_on_appealed_case(case, action, step, reason, **changes)

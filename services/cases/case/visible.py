@@ -88,7 +88,8 @@ class VisibleCase(GuardedCase):
         appeal = self.row.appeal
         if appeal and appeal.registered_for == "other_party" and self.by_firm:
             # The letter to the appeal body is an entry of the other party's case.
-            reason = "" if appeal.prepared_at and not appeal.settled_at else appeal.reason
+            is_set_aside = appeal.settled_at and not self.row.decision
+            reason = appeal.reason if is_set_aside else ""
             return appeal.model_copy(update={"letter": "", "reason": reason})
         return appeal
 

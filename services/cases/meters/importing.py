@@ -72,7 +72,10 @@ class Import:
         stored = {each[:-1] for each in known}  # whenever it was recorded
         if last.kind == "imported" and any(each.kind == "corrected" for each in known):
             rows = [each for each in rows if each[:-1] not in stored]  # staff have seen the others
-        before, after = derive(known) if known else None, derive([*known, *rows])
+        elif known and not earlier and known[-1][:-1] == last[:-1]:
+            rows = []
+        after = derive([*known, *rows])
+        before = after if not rows else derive(known) if known else None
         before = before and before._replace(is_imported=True)
         if after != before:
             self.changed.append(after)

@@ -91,6 +91,12 @@ def derive(facts: Sequence[Fact]) -> Meter:
 
     That order only decides between imported rows that their dates do not tell apart.
     """
+    if len(facts) == 1:  # as most are, so an import is much faster with this
+        [x] = facts
+        read_on = None if x.reading is None else x.read_on
+        return Meter(
+            x.key, x.number, x.place, x.removed_on, False, x.reading, read_on, not x.is_from_case
+        )
     meter, counted = None, []
     for _day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
         for fact in _in_order([each[-1] for each in of_day], meter):

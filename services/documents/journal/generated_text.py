@@ -66,9 +66,13 @@ class GeneratedText:
                 return True
             if self._quotes_answer(entry):
                 return True
-        if self.letter in _COMPOSED_BY_STAFF and self._identity() != entry._identity():
-            return False
+        if self.letter in _COMPOSED_BY_STAFF:
+            return self.is_version_of(entry)
         return not self.shown.isdisjoint(entry.written)
+
+    def is_version_of(self, entry: GeneratedText) -> bool:
+        """Return whether both are one letter. A correction may differ in every line."""
+        return self.letter in _COMPOSED_BY_STAFF and self._identity() == entry._identity()
 
     def _quotes_answer(self, entry: GeneratedText) -> bool:
         """Return whether this letter lists a form answer that the entry gave."""

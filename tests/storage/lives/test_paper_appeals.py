@@ -10,6 +10,7 @@ from services.cases.contract.operations.appeals import (
     OverturnDecision,
     PrepareAppeal,
     RejectAppeal,
+    SendOnAppeal,
     UpholdDecision,
     WithdrawAppeal,
 )
@@ -229,12 +230,14 @@ def test_another_partys_grounds_stay_on_their_case_and_reach_the_appeal_body(lif
     own = life.others.register("KLAGE", 0, followed_case=life.case.number, reasons="Jeg er syk")
     life.others.call(AssignCase(case_id=own.case_id))
     life.others.call(
-        PrepareAppeal(case_id=own.case_id, letter="Sendes videre", reason="Vi står fast")
+        PrepareAppeal(case_id=own.case_id, letter="Sendes videre", reason="Jeg er syk")
     )
+    life.others.call(SendOnAppeal(case_id=own.case_id))
+    life.others.call(UpholdDecision(case_id=own.case_id, reason="Jeg er syk"))
 
     shown = [
         life.call("a", GetCase(**life.on)),
         *map(life.town.read, life.others.entries(life.case, "a")),
     ]
     assert "Jeg er syk" not in str(shown)
-    assert "Jeg er syk" in life.town.letter(own.case_id, "appeal")
+    assert life.town.letter(own.case_id, "appeal").count("Jeg er syk") == 2

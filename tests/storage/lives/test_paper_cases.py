@@ -336,9 +336,7 @@ def test_a_letter_to_the_firm_that_repeats_one_to_a_shielded_person_is_shielded(
         others.call(shield)
     others.call(TransferCase(**on, orgnr=ORGNRS["b"], reason="Valgt av eier"))
     if is_decided:
-        others.call(
-            CorrectDecision(**on, legal_basis="Forskriften", reason="Skrivefeil"), "approver"
-        )
+        others.call(CorrectDecision(**on, text="Vurdert på nytt", reason="Skrivefeil"), "approver")
     else:
         others.call(AddToLetter(**on, missing=[{"text": "Hvor dypt?"}]))
     if not shields_first:

@@ -112,7 +112,7 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
 def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
     """Return the `sources` and `passages` of the entries that staff have shielded from firms.
 
-    They include the entries of a person whose application is shielded.
+    They include the entries of a person whose application is shielded, and a letter's versions.
     A passage is no secret if a letter that firms can open has it too, such as a standard text.
     """
     from_firms = Shielding.scope == "party"
@@ -120,7 +120,9 @@ def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
         Document.private_party & _shielded(from_firms)
     )
     entries = _generated(session, case_id, own & Document.journal_type.in_(("I", "U")))
-    passages = {passage for text in entries.values() for passage in text.written}
+    letters = _generated(session, case_id, _shielded(from_firms)).values() if entries else ()
+    versions = [each for each in letters if any(map(each.is_version_of, entries.values()))]
+    passages = {passage for text in (*entries.values(), *versions) for passage in text.written}
     if passages:
         is_open_letter = Document.letter.is_not(None) & shown_to_firms()
         for text in _generated(session, case_id, is_open_letter).values():

@@ -39,6 +39,7 @@ from_applicant:
   registered: Received {day}. Registered by {name}.
   registered_by: registered by {name}
   by_other_party: From a party other than the applicant. The appeal is a case of its own, and the applicant can ask to see it.
+  read_by_both: If the decision is set aside, the applicant of the appealed case also reads the reasons. Write nothing shielded in them.
   appeal_too: If you also wish to appeal, write the appeal under Messages before the deadline. We then handle the appeals together.
   more_appeals: If more appeals arrive, add them as documents and handle them together.
   other_than: Appeal from someone other than {name}

@@ -39,6 +39,7 @@ from_applicant:
   registered: Mottatt {day}. Registrert av {name}.
   registered_by: registrert av {name}
   by_other_party: Fra en annen part enn søkeren. Klagen er en egen sak, og søkeren kan be om å få se den.
+  read_by_both: Oppheves vedtaket, får også søkeren i den påklagde saken lese begrunnelsen. Ikke skriv noe skjermet i den.
   appeal_too: Vil dere også klage, skriver dere klagen under Meldinger innen klagefristen. Da behandler vi klagene sammen.
   more_appeals: Kommer det flere klager, legger du dem til som dokumenter og behandler dem sammen.
   other_than: Klage fra en annen enn {name}

@@ -39,6 +39,7 @@ from_applicant:
   registered: Motteke {day}. Registrert av {name}.
   registered_by: registrert av {name}
   by_other_party: Frå ein annan part enn søkjaren. Klaga er ei eiga sak, og søkjaren kan be om å få sjå henne.
+  read_by_both: Blir vedtaket oppheva, får òg søkjaren i den påklaga saka lese grunngivinga. Ikkje skriv noko skjerma i henne.
   appeal_too: Vil de også klage, skriv de klaga under Meldingar innan klagefristen. Då behandlar vi klagene saman.
   more_appeals: Kjem det fleire klager, legg du dei til som dokument og behandlar dei saman.
   other_than: Klage frå ein annan enn {name}

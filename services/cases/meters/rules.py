@@ -140,6 +140,7 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
         is_read_since = meter.removed_on and fact.read_on and fact.read_on > meter.removed_on
         is_back = is_here and is_read_since and not fact.removed_on and fact.kind == "imported"
         return stated._replace(
+            number=max(fact.number, meter.number, key=len),  # a spreadsheet drops leading zeros
             has_conflict=bool(is_back),  # billing may have estimated a reading
             place=fact.place.completed_by(meter.place) if is_here else fact.place,
             removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,

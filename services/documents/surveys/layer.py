@@ -135,8 +135,9 @@ def _select(reading: LayerContent, kind: str) -> tuple[list[_Object], int]:
     chosen, skipped = list[_Object](), 0
     polygons = (x for each in reading.features if kind == "areas" for x in each.polygons)
     outlines = {hash(frozenset(ring)) for polygon in polygons for ring in polygon}
+    left_to_others = reading.boundaries - (reading.bounding_pipes if kind == "pipes" else set())
     for each in reading.features:
-        if each.line not in reading.boundaries:
+        if each.line not in left_to_others:
             parts = [[path] for path in each.paths] if kind == "pipes" else _areas(each, outlines)
             chosen += (_Object(each.line, paths, each.facts, each.table) for paths in parts)
             skipped += not parts

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
@@ -20,6 +21,8 @@ NAMES = ("NAVN", "NAMN", "NAME", "OMRÅDENAVN", "OMRADENAVN")
 NETWORKS = {"water": "water", "foul": "sewage", "storm": "stormwater", "combined": "combined"}
 """The `PipeNetwork` of each service in pipes.yaml."""
 _SHAPEFILE_NAME_BYTES = 10
+_TWO_SIZES = re.compile(r"\d{3} ?[x×/] ?\d{3}", re.IGNORECASE)
+"""A culvert or an egg-shaped sewer, which has no one diameter."""
 _ANY_PIPE = ("ledning", "va_ledning", "valedning", "hovedledning", "stikkledning", "rør", "linje")
 """Codes that say nothing of the network. An unknown one, such as `GASS`, is another network."""
 
@@ -62,7 +65,9 @@ class LayerContent(Reading):
     outlines_only: bool = True
     features: list[Feature] = field(default_factory=list)
     boundaries: set[int] = field(default_factory=set)
-    """The line numbers of SOSI curves that bound a surface."""
+    """The line numbers of SOSI curves that are part of a surface or a route."""
+    bounding_pipes: set[int] = field(default_factory=set)
+    """Those that bound a surface, but are pipes themselves."""
 
     def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
         """Record a fault with the number of objects before it, which locates it in a long line."""
@@ -75,6 +80,11 @@ class LayerContent(Reading):
         lines: list[Line] = self.surfaces[0].boundary if self.surfaces else self.lines
         if self.surfaces:
             self.boundaries.update(each.line for each in lines)
+        if self.surfaces and kind == "FLATE":
+            pipes = (
+                x for x in lines if services_in(x.code) or kind_of(x.code, is_line=True) != OTHER
+            )
+            self.bounding_pipes.update(each.line for each in pipes)
         paths, polygons = list[Ring](), list[list[Ring]]()
         for each in lines:
             is_ring = kind == "FLATE" or each.ring is not None
@@ -131,7 +141,9 @@ def _facts(attributes: tuple[tuple[str, str], ...], collection: str) -> dict[str
     texts = {
         "name": name or first(*CODE_FIELDS) or collection,
         "dimension": str(
-            dimension_of(" ".join(filter(services_in, codes)), given).value or written
+            written
+            if _TWO_SIZES.search(written)
+            else dimension_of(" ".join(filter(services_in, codes)), given).value or written
         ),
         "material": first(*fields["material_fields"]),
     }

@@ -14,6 +14,7 @@ from services.documents.surveys.checks import printable
 
 LONGEST_VALUE = 60
 _SMALLEST_MM, _LARGEST_MM = 10, 4000
+_THOUSANDS = re.compile(r"(?<=\b\d) (?=\d{3}\b)")
 _WORD = re.compile(r"[^\W\d_]+")
 _CLASS = re.compile(r"(?:PE[ -]?(?:100|80)|(?:SDR|PN|SN)[ -]?[0-9]{1,2}(?:[.,][0-9])?)(?![0-9])")
 """A material grade or a pressure or stiffness class, whose number is not a dimension."""
@@ -67,7 +68,7 @@ def dimension_of(code: str, attributes: Mapping[str, Any]) -> Stated:
     if written := _first(texts, names["dimension_fields"]):
         if texts.get(names["side_field"], "").upper() in names["inner_sides"]:
             return Stated(None, "inner_diameter")
-        size = _size(written, is_code=False)
+        size = _size(_THOUSANDS.sub("", written), is_code=False)
         return Stated(size) if size else Stated(None, "not_recognised", written)
     if size := _size(code[:LONGEST_VALUE], is_code=True):
         return Stated(size)

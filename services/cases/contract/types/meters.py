@@ -73,6 +73,7 @@ METER_COLUMNS = ColumnSpec(
             "avlesningsdato",
             "avlesingsdato",
             "avlestdato",
+            "sisteavlesningsdato",
             "sisteavlestdato",
             "sistavlest",
             "avlest",

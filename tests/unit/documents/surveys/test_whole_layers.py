@@ -163,3 +163,25 @@ def test_an_unknown_code_does_not_get_the_network_of_its_table(tmp_path, code, n
     write(file := tmp_path / "a.gpkg", PIPE, {"TEMA": code}, layer="Vannledninger")
 
     assert read(file.read_bytes())[1][0]["network"] == network
+
+
+@pytest.mark.parametrize(("written", "shown"), [("DN 1 600", "1600"), ("600x900", "600x900")])
+def test_a_dimension_loses_no_digits(tmp_path, written, shown):
+    write(file := tmp_path / "a.gpkg", PIPE, {"DIMENSJON": written})
+
+    assert read(file.read_bytes())[1][0]["dimension"] == shown
+
+
+def test_a_pipe_that_bounds_an_area_stays_in_the_layer():
+    def curve(serial, code, *points):
+        positions = "\n".join(f"{NORTH + north} {EAST + east}" for east, north in points)
+        return f".KURVE {serial}:\n..OBJTYPE {code}\n..NØ\n{positions}\n"
+
+    header = ".HODE\n..TEGNSETT UTF-8\n..TRANSPAR\n...KOORDSYS 22\n...ORIGO-NØ 0 0\n...ENHET 1\n"
+    pipe, fence = (
+        curve(1, "Vannledning", (0, 0), (9, 0)),
+        curve(2, "Gjerde", (9, 0), (9, 9), (0, 0)),
+    )
+    outcome, pipes = read(f"{header}{pipe}{fence}.FLATE 3:\n..REF :1 :2\n.SLUTT\n".encode())
+
+    assert (outcome, pipes[0]["network"]) == ({"objects": 1, "skipped": 1}, "water")

@@ -26,6 +26,7 @@ import:
   done: The import is complete.
   line: Row
   becomes: Result
+  one_sheet: Only the sheet "{sheet}" was read. Import each of the others separately.
   why: Note
   outcome:
     new: New user

@@ -26,6 +26,7 @@ import:
   done: Importen er gjennomført.
   line: Linje
   becomes: Resultat
+  one_sheet: Bare arket «{sheet}» er lest. Hvert av de andre må importeres for seg.
   why: Merknad
   outcome:
     new: Ny bruker

@@ -26,6 +26,7 @@ import:
   done: Importen er gjennomført.
   line: Linje
   becomes: Resultat
+  one_sheet: Berre arket «{sheet}» er lese. Kvart av dei andre må importerast for seg.
   why: Merknad
   outcome:
     new: Ny brukar

@@ -117,7 +117,7 @@ field:
   meter_status_unknown: "\"{value}\" does not say that the meter is in use. Give its date of removal, or leave the column out."
   meter_numbers_several: The cell has several numbers. Give each meter a row.
   meter_plot_invalid: "\"{value}\" is not a cadastral number such as 164/123. The spreadsheet may have turned it into a date."
-  meter_job_repeated: The same job has already gone to billing from {value}.
+  meter_job_repeated: The same job has already gone to billing from {value}. Save only if it needs another line.
   meter_date_early: The date is long before the case came in. Check the year.
   meter_removed_before_read: The meter was read more than a year after it was removed.
   meter_twice: The same meter is at different places, on lines {lines}.

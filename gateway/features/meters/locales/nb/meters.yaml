@@ -117,7 +117,7 @@ field:
   meter_status_unknown: «{value}» sier ikke at måleren er i bruk. Oppgi når den ble tatt ned, eller velg bort kolonnen.
   meter_numbers_several: Cellen har flere numre. Gi hver måler sin rad.
   meter_plot_invalid: «{value}» er ikke et matrikkelnummer som 164/123. Regnearket kan ha gjort det om til en dato.
-  meter_job_repeated: Samme jobb er alt sendt til fakturering fra {value}.
+  meter_job_repeated: Samme jobb er alt sendt til fakturering fra {value}. Lagre bare hvis den skal ha en linje til.
   meter_date_early: Datoen er lenge før saken kom inn. Sjekk årstallet.
   meter_removed_before_read: Måleren er avlest over et år etter at den ble tatt ned.
   meter_twice: Samme måler står på ulike steder, på linje {lines}.

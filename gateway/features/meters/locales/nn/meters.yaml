@@ -117,7 +117,7 @@ field:
   meter_status_unknown: «{value}» seier ikkje at målaren er i bruk. Oppgi når han vart teken ned, eller vel bort kolonnen.
   meter_numbers_several: Cella har fleire nummer. Gi kvar målar si rad.
   meter_plot_invalid: «{value}» er ikkje eit matrikkelnummer som 164/123. Reknearket kan ha gjort det om til ein dato.
-  meter_job_repeated: Same jobb er alt send til fakturering frå {value}.
+  meter_job_repeated: Same jobb er alt send til fakturering frå {value}. Lagre berre om han skal ha ei linje til.
   meter_date_early: Datoen er lenge før saka kom inn. Sjekk årstalet.
   meter_removed_before_read: Målaren er avlesen over eit år etter at han vart teken ned.
   meter_twice: Same målar står på ulike stader, på linje {lines}.

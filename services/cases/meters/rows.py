@@ -108,7 +108,8 @@ def _date_in(written: str) -> tuple[bool, date | None]:
 def _address(row: Mapping[str, str]) -> str:
     """Join the columns of an address. The first may already have what the others say."""
     address = ", ".join(" ".join(line.split()) for line in row.get("address", "").splitlines())
-    if not address.isprintable() or street_of(address).street_key in _POST_BOX:
+    address = address if address.isprintable() else "".join(filter(str.isprintable, address))
+    if street_of(address).street_key in _POST_BOX:
         return ""
     house, letter, flat = (_cell(row, name) for name in ("house", "letter", "flat"))
     if house and street_of(address).number is None:

@@ -102,4 +102,4 @@ class Import:
 
 def _recency(row: Fact) -> tuple[date, bool, float]:
     """Order a file's rows of one meter. Readings without dates rise, and a removal ends a day."""
-    return row.day or date.min, bool(row.removed_on), row.reading or 0
+    return row.day or date.max, bool(row.removed_on), row.reading or 0

@@ -149,3 +149,9 @@ def test_importing_the_same_file_again_leaves_a_correction(life, read_on):
 
     assert load(life, row) == {"ignored": 1}
     assert [x.reading for x in register(life, "Storgata 22").values()] == [50]
+
+
+def test_a_meter_that_a_file_has_removed_at_one_place_can_be_in_use_at_another(life):
+    load(life, {"number": "1000", "address": "Storgata 3"}, ROW | {"removed_on": "01.02.2026"})
+
+    assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1000")

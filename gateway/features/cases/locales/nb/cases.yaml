@@ -60,7 +60,7 @@ next:
     draft: Fyll ut og send inn
     submitted: Saken er sendt inn. Vi registrerer den nå.
     received: Vi har mottatt saken. En saksbehandler tar den snart.
-    in_progress: Vi behandler saken, og gir dere beskjed når noe skjer.
+    in_progress: Saken er under behandling. Dere får beskjed når noe skjer.
     information_requested: Vi trenger flere opplysninger. Svar på punktene under.
     supplemented: Vi har fått svaret og ser på det.
     awaiting_approval: Saken er ferdig vurdert og ligger til godkjenning.

@@ -60,7 +60,7 @@ next:
     draft: Fyll ut og send inn
     submitted: Saka er send inn. Vi registrerer ho no.
     received: Vi har motteke saka. Ein saksbehandlar tek ho snart.
-    in_progress: Vi behandlar saka, og gir dykk beskjed når noko skjer.
+    in_progress: Saka er under behandling. De får beskjed når noko skjer.
     information_requested: Vi treng fleire opplysningar. Svar på punkta under.
     supplemented: Vi har fått svaret og ser på det.
     awaiting_approval: Saka er ferdig vurdert og ligg til godkjenning.

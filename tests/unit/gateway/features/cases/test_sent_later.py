@@ -19,7 +19,7 @@ from tests.unit.gateway.people import KARI, SIGRID, by_cookie
 
 pytestmark = pytest.mark.anyio
 STOP = "Grunneieren har trukket tillatelsen. Ikke godkjenn ennå."
-BEING_HANDLED = "Vi behandler saken, og gir dere beskjed"
+BEING_HANDLED = "Dere får beskjed når noe skjer"
 
 
 def _entry(action: str, **facts: Any) -> TimelineEntry:

@@ -51,6 +51,7 @@ audit:
     corrected_by: Corrected by
     correction: Correction
     count: Count
+    appellant: Appellant
     meter: Meter
     created_by: Created by
     crew: Crew

@@ -51,6 +51,7 @@ audit:
     corrected_by: Rettet av
     correction: Rettelse
     count: Antall
+    appellant: Klager
     meter: Måler
     created_by: Opprettet av
     crew: Lag

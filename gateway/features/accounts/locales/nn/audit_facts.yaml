@@ -51,6 +51,7 @@ audit:
     corrected_by: Retta av
     correction: Retting
     count: Tal
+    appellant: Klagar
     meter: Målar
     created_by: Oppretta av
     crew: Lag

@@ -71,7 +71,7 @@ def _candidate_dates(written: str) -> Iterator[date]:
 
 
 def is_stand_in(written: str) -> bool:
-    """Return whether a date cell stands for no date, as `31.12.9999`, `00.00.0000` and `Nei` do."""
+    """Return whether a date cell is a placeholder, such as `31.12.9999`, `00.00.0000` or `Nei`."""
     return bool(_STAND_IN.fullmatch(written[:MAX_LENGTH].lower()))
 
 

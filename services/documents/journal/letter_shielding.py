@@ -119,6 +119,8 @@ def _lock_case(work: Work, case_id: str) -> CaseAccess:
 
 
 def _shield_along(letter: LockedDocument, cause: Shield, scope: ShieldScope) -> None:
-    """Apply an entry's terms to a generated document, whose own title reveals nothing."""
-    own = {"scope": scope, "public_title": letter.row.public_title[:200]}
+    """Apply an entry's terms to another document. Only a title that the portal wrote is public."""
+    row = letter.row
+    is_generated = (row.letter or row.record) and row.amended_at is None
+    own = {"scope": scope, "public_title": row.title[:200] if is_generated else ""}
     letter.shield(cause.model_copy(update=own), along=True)

@@ -32,16 +32,14 @@ def add_records(
 
     Like a receipt, each has its text fixed now and its PDF rendered on first access.
     """
-    added = {}
+    added, utility = {}, case.sender or case.utility
     for record in written:
         # Only earlier releases accepted a notice without a letter.
         if record.subject == "accept_notice" and records.has_letter(
             work.session, case.case_id, "acceptance"
         ):
             continue
-        composed = compose(
-            record, event, case.language, case.sender or case.utility, case.letterhead
-        )
+        composed = compose(record, event, case.language, utility, case.letterhead)
         document_id = new_id()
         is_new = records.add(
             work.session,
@@ -60,7 +58,7 @@ def add_records(
             record=composed.kind,
             source=record.source,
             correspondent="" if record.internal else composed.correspondent,
-            by=record.by or composed.sheet["sender"],
+            by=record.by or (utility if record.received_on else composed.sheet["sender"]),
             at=record.at,
             sheet=composed.sheet,
         )

@@ -91,7 +91,7 @@ def enter(
         sha256=sha256,
         media_type="application/pdf",
         remind_at=work.now + REMIND_AFTER if is_awaited else None,
-        by_post=letter.sheet["by_post"],
+        by_post=letter.names_person,  # also their copy of the letter to the appeal body
         private_party=letter.names_person,
     )
     if letter.replaces:

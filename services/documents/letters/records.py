@@ -56,7 +56,7 @@ def application_of(event: CaseReceived, registered_at: datetime) -> CaseRecord:
         incoming=True,
         at=registered_at,
         received_on=event.received_at.astimezone(OSLO).date() if is_registered else None,
-        by=event.contact.name if event.contact else "",
+        by=event.contact.name if event.contact and not is_registered else "",
         rows=[
             (label, event.translations.get(at) or dict.fromkeys(LANGUAGES, value))
             for at, (label, value) in enumerate(event.summary)

@@ -1,4 +1,4 @@
-"""The cover sheet, which gives an address to a file or to a letter whose address was corrected."""
+"""The cover sheet, which gives an address to a file, a copy or a letter with an old address."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.documents.store import letters
 
 def is_needed(work: Work, row: Document, case: CaseAccess) -> bool:
     """Return whether the document's first page lacks the present name and address."""
-    if row.upload_id:
+    if row.upload_id or row.letter == "appeal":
         return True
     content = letters.get_content(work.session, row)
     if person := content.get("addressee"):

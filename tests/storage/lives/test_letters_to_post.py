@@ -6,6 +6,7 @@ import pypdfium2
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.appeals import AppealDecision, PrepareAppeal
 from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.endings import CloseCase, ExtendCase
@@ -164,3 +165,15 @@ def test_the_owners_page_counts_the_appeal_period_from_notice(life):
 
     page = life.town.shown(f"/eier/{life.links()[-1]}", "public")
     assert "Du kan klage innen 3 uker fra du fikk vedtaket" in page
+
+
+def test_the_person_is_posted_the_copy_that_the_letter_to_the_appeal_body_promises(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    others.post()
+    others.receive(AppealDecision, case, text="Jeg klager")
+    others.call(PrepareAppeal(case_id=case.case_id, letter="Sendes videre", reason="Står fast"))
+
+    [copy] = others.unposted()
+    assert copy.letter == "appeal"
+    assert windows(life, [copy])[0][0] == TO["name"]

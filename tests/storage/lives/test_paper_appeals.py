@@ -126,6 +126,7 @@ def test_a_person_gets_letters_of_their_own_about_a_neighbours_appeal(life, endi
     assert "En annen part har klaget" in arrival
     assert ending in outcome
     assert "Dere kan klage" not in outcome
+    assert "Grunnen" not in outcome
 
 
 def test_an_appeal_on_the_wrong_case_is_cancelled_and_not_withdrawn(life):

@@ -135,6 +135,28 @@ def test_the_public_journal_names_no_person_however_the_name_is_spelt(life):
     assert PRIVATE not in journal
 
 
+@pytest.mark.parametrize("shields_first", [True, False])
+def test_a_typed_title_is_not_published_when_it_is_shielded_with_the_application(
+    life, shields_first
+):
+    others, town = life.others, life.town
+    scan = {"scan": ("søknad.pdf", pdf_tall_report(1))}
+    sent = register_on_page(town, scan, **{"properties.0.address": "164/987"})
+    case = life.call("staff", GetCase(case_id=sent.headers["location"].split("/")[-1]))
+    application, *entries = others.entries(case)
+    shield = ShieldDocument(document_id=application.document_id, **SHIELD)
+    if shields_first:
+        others.call(shield)
+    for entry in entries:
+        others.call(CorrectEntry(document_id=entry.document_id, title="Lege", reason="Tydeligere"))
+    others.call(shield)
+
+    assert case.number in town.shown("/offentlig-journal", "public")
+    assert "Lege" not in town.shown("/offentlig-journal", "public")
+    [file] = [x for x in others.entries(case) if x.filename == "søknad.pdf"]
+    assert file.shielding.public_title == ""
+
+
 def test_a_reply_answers_the_item_and_says_who_registered_it(life):
     others, town = life.others, life.town
     case = ask(others, others.register("SAN"))

@@ -46,7 +46,7 @@ by_post:
     cancel_appeal: An appeal was registered on this case by mistake. You can disregard it, and the decision remains in force.
   other_party:
     admit_appeal: The other party's appeal came after the deadline, but we will consider it (Public Administration Act section 31).
-    reject_appeal: "We have rejected the other party's appeal, and the decision remains in force. The appellant can appeal the rejection. The reason for the rejection is:"
+    reject_appeal: "We have rejected the other party's appeal, and the decision remains in force. The appellant can appeal the rejection."
     send_on_appeal: We have not changed the decision, and have sent the other party's appeal to the appeal body, which will decide it.
     overturn_decision: The other party's appeal has succeeded. The decision no longer applies, and the case will be handled again. Wait with the work until you get a new decision.
     uphold_decision: The appeal body has decided the other party's appeal, and the decision remains in force.

@@ -47,7 +47,7 @@ by_post:
   # The same, to the holder of a decision that another party has appealed.
   other_party:
     admit_appeal: Klagen fra den andre parten kom etter fristen, men vi behandler den likevel (forvaltningsloven § 31).
-    reject_appeal: "Vi har avvist klagen fra den andre parten, og vedtaket står ved lag. Klageren kan klage på avvisningen. Grunnen til avvisningen er:"
+    reject_appeal: "Vi har avvist klagen fra den andre parten, og vedtaket står ved lag. Klageren kan klage på avvisningen."
     send_on_appeal: Vi har ikke endret vedtaket, og har sendt klagen fra den andre parten til klageinstansen, som avgjør den.
     overturn_decision: Klagen fra den andre parten har ført fram. Vedtaket gjelder ikke lenger, og saken behandles på nytt. Vent med arbeidet til dere får et nytt vedtak.
     uphold_decision: Klageinstansen har avgjort klagen fra den andre parten, og vedtaket står ved lag.

@@ -46,7 +46,7 @@ by_post:
     cancel_appeal: Ei klage vart registrert på denne saka ved ein feil. De kan sjå bort frå henne, og vedtaket står ved lag.
   other_party:
     admit_appeal: Klaga frå den andre parten kom etter fristen, men vi behandlar henne likevel (forvaltningslova § 31).
-    reject_appeal: "Vi har avvist klaga frå den andre parten, og vedtaket står ved lag. Klagaren kan klage på avvisinga. Grunnen til avvisinga er:"
+    reject_appeal: "Vi har avvist klaga frå den andre parten, og vedtaket står ved lag. Klagaren kan klage på avvisinga."
     send_on_appeal: Vi har ikkje endra vedtaket, og har sendt klaga frå den andre parten til klageinstansen, som avgjer henne.
     overturn_decision: Klaga frå den andre parten har ført fram. Vedtaket gjeld ikkje lenger, og saka blir behandla på nytt. Vent med arbeidet til de får eit nytt vedtak.
     uphold_decision: Klageinstansen har avgjort klaga frå den andre parten, og vedtaket står ved lag.

@@ -9,11 +9,16 @@ from fastapi import Request, Response
 from gateway.features.map_layers.importing import import_posted_file
 from gateway.features.map_layers.wms_layers import WmsLayerBody, save_wms
 from gateway.platform.session import Caller, access_to
+from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
+from gateway.ui.site_context import SiteContextCache
 from services.cases.contract.operations.map_layers import ListMapLayers, RemoveMapLayer
-from services.cases.contract.types.map_layers import PIPE_METRES
+from services.cases.contract.types.map_layers import PIPE_METRES, Bounds
+from services.cases.contract.types.zones import FAR_METRES
+from services.chassis.geometry import distance
+from services.identity.contract.types.utilities import MapCentre
 
 router = operator_pages()
 Reader = Annotated[Caller, access_to(ListMapLayers)]
@@ -24,9 +29,20 @@ Administrator = Annotated[Caller, access_to(RemoveMapLayer)]
 async def show_layers(request: Request, caller: Reader) -> Response:
     """List the layers above a map of them."""
     layers = (await caller.call(ListMapLayers())).items
+    centre = (await gateway_of(request).part(SiteContextCache).get(caller.utility)).utility.centre
+    away = {x.layer_id: _metres_from(centre, x.bounds) for x in layers if centre and x.bounds}
+    far = {
+        layer_id: round(metres / 1000) for layer_id, metres in away.items() if metres > FAR_METRES
+    }
     return await page(
-        request, caller, "operator/map_layers.html", layers=layers, metres=PIPE_METRES
+        request, caller, "operator/map_layers.html", layers=layers, far=far, metres=PIPE_METRES
     )
+
+
+def _metres_from(centre: MapCentre, bounds: Bounds) -> float:
+    west, south, east, north = bounds
+    nearest = min(max(centre.lon, west), east), min(max(centre.lat, south), north)
+    return distance((centre.lon, centre.lat), nearest)
 
 
 @router.get("/kartlag/fil")

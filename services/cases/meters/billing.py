@@ -58,7 +58,7 @@ def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = Fals
 
 
 def _same_jobs(session: Session, row: Case, line: MeterSwapView) -> list[tuple[Case, MeterJob]]:
-    """Return the other cases' jobs with the same meters, at the same place and about that time."""
+    """Return other cases' jobs that remove or fit the same meter, there and about that time."""
 
     def meters(each: MeterSwapView) -> tuple[str, str]:
         return meter_key(each.old_number), meter_key(each.new_number)
@@ -76,7 +76,7 @@ def _same_jobs(session: Session, row: Case, line: MeterSwapView) -> list[tuple[C
         (other, job)
         for other, job in session.execute(jobs)
         if job.line
-        and meters(job.line) == meters(line)
+        and any(own and own == its for own, its in zip(meters(line), meters(job.line), strict=True))
         and job.line.property.plot == line.property.plot
         and abs(job.line.done_on - line.done_on) <= SAME_JOB_WITHIN
     ]

@@ -97,9 +97,10 @@ def derive(facts: Sequence[Fact]) -> Meter:
         return Meter(
             x.key, x.number, x.place, x.removed_on, False, x.reading, read_on, not x.is_from_case
         )
-    meter, counted = None, []
-    for _day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
-        for fact in _in_order([each[-1] for each in of_day], meter):
+    meter, counted = None, list[Fact]()
+    for day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
+        is_older = any((each.day or each.recorded_on) < day for each in counted)
+        for fact in _in_order([each[-1] for each in of_day], meter if is_older else None):
             meter = _after(meter, fact)
             if not (fact.is_from_case and not meter.place.may_be(fact.place)):
                 counted.append(fact)
@@ -124,11 +125,18 @@ def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, int, object, Fact]]:
 
 
 def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:
-    """Put first the removal of a meter that was in use there when the day began."""
+    """Put a removal first if the meter was in use there, or was fitted with a reading as high.
+
+    `meter` is None unless something shows its state when the day began.
+    """
     in_use = meter.place if meter and not meter.removed_on else None
-    return sorted(
-        of_day, key=lambda x: not (x.kind == "removed" and in_use and in_use.may_be(x.place))
-    )
+    fitted_with = max((x.reading or 0 for x in of_day if x.kind == "fitted"), default=0)
+
+    def is_first(fact: Fact) -> bool:
+        was_there = in_use is not None and in_use.may_be(fact.place)
+        return fact.kind == "removed" and (was_there or 0 < (fact.reading or 0) <= fitted_with)
+
+    return sorted(of_day, key=lambda x: not is_first(x))
 
 
 def _after(meter: Meter | None, fact: Fact) -> Meter:
@@ -137,11 +145,12 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
         return stated
     is_here = meter.place.may_be(fact.place)
     if not fact.is_from_case:
+        # Billing may have estimated a reading, so only staff can settle a conflict.
         is_read_since = meter.removed_on and fact.read_on and fact.read_on > meter.removed_on
-        is_back = is_here and is_read_since and not fact.removed_on and fact.kind == "imported"
+        is_disputed = (is_read_since or meter.has_conflict) and fact.kind == "imported"
         return stated._replace(
             number=max(fact.number, meter.number, key=len),  # a spreadsheet drops leading zeros
-            has_conflict=bool(is_back),  # billing may have estimated a reading
+            has_conflict=bool(is_disputed and is_here and not fact.removed_on),
             place=fact.place.completed_by(meter.place) if is_here else fact.place,
             removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,
         )

@@ -35,11 +35,13 @@ def asked_fields(case: GuardedCase) -> list[MeterWorkField]:
     is_unknown = (
         KIND in fields and KIND not in shown and condition_holds(fields[KIND].shown_when, shown)
     )
-    return [
-        name
-        for name in (*(OLD if removes_old_meter(shown) else ()), *NEW)
-        if name in fields and (is_unknown or condition_holds(fields[name].shown_when, shown))
-    ]
+
+    def is_asked(name: str) -> bool:
+        return name in fields and (is_unknown or condition_holds(fields[name].shown_when, shown))
+
+    old = OLD if removes_old_meter(shown) and is_asked(OLD_METER) else ()
+    new = NEW if is_asked(NEW_METER) else ()  # a meter that is only moved has a reading too
+    return [name for name in (*old, *new) if is_asked(name)]
 
 
 def missing_answers(case: GuardedCase) -> list[MeterWorkField]:

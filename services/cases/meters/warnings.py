@@ -18,7 +18,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import register, reports, store
 from services.cases.meters.rules import Meter, Place, highest_plausible
-from services.cases.meters.swaps import reading_of
+from services.cases.meters.swaps import asked_fields, reading_of
 from services.cases.store import cases, identity
 
 MOST_ON_DIAL = 99_999
@@ -41,6 +41,7 @@ def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[An
         *_against_cases(case, shown),
         *(_against_register(case, shown) if is_current else ()),
         *_readings(case, shown),
+        *_properties(case, shown),
     ):
         found.setdefault(each.field, each)
     return list(found.values())
@@ -66,7 +67,7 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     if case.by_firm and not case.actor.firm_approved:
         return
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
-    places = [Place.of(each) for each in case.type.properties(shown)]
+    places = [Place.of(each) for each in case.type.properties(shown)[:1]]
     found = register.list_near(session, utility, places, [meter_key(old), meter_key(new)])
     if not (found and places and identity.uses(session, utility, "meters")):
         return
@@ -104,6 +105,13 @@ def _readings(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
         yield warning(case.type, "old_meter_reading", "reading_too_high", f"{old:.10g}")
     if new > MOST_WHEN_NEW and NEW_METER in shown:
         yield warning(case.type, "new_meter_reading", "reading_not_new", f"{new:.10g}")
+
+
+def _properties(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
+    places = case.type.properties(shown)
+    if len(places) > 1 and asked_fields(case):
+        first = places[0].address or places[0].plot
+        yield warning(case.type, case.type.property_field, "meter_on_first_property", first)
 
 
 def _already_reported(

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
 from services.cases.contract.operations.meters import (
+    CorrectMeter,
     DismissMeterJob,
     ExportMeterSwaps,
     GetMeterOverview,
@@ -186,11 +187,38 @@ def test_a_number_that_is_sent_later_is_questioned_like_one_in_the_form(life):
     assert [each.code for each in refusal.value.errors] == ["meter_in_use"]
 
 
-def test_a_meter_that_was_read_after_its_removal_is_listed(life):
+def test_a_meter_that_was_read_after_its_removal_is_listed_until_staff_correct_it(life):
     accept(life, on_paper(life))
-    load(life, ROW | {"reading": "650", "read_on": str(days(-1))})
+    for ago in (3, 2):
+        load(life, ROW | {"reading": "650", "read_on": str(days(-ago))})
+        assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]
 
-    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]
+    life.call("staff", CorrectMeter(**ROW | {"reading": "651", "read_on": str(days(-1))}))
+    assert life.call("staff", ListMeters(conflicts=True)).items == []
+
+
+def test_a_meter_that_is_fitted_and_replaced_on_one_day_stays_removed_by_a_row_without_a_date(life):
+    accept(life, on_paper(life))
+    load(life, {"number": "1001", "address": PLACE["address"]})
+    accept(life, on_paper(life, "1001", "1002"))
+
+    assert look_up(life) == "1002"
+
+
+def test_moving_a_meter_gives_billing_no_line(life):
+    answers = {"meter_work": "move", "new_meter_reading": 13}
+    case = accept(life, on_paper(life, new="", old_meter_reading=None, **answers))
+
+    assert (case.status, billed(life, case), waiting(life)) == ("closed", [], {})
+
+
+def test_a_job_on_several_properties_is_questioned(life):
+    load(life, ROW)
+    neighbour = PLACE | {"bnr": 999, "address": "Storgata 3"}
+    case = on_paper(life, properties=[neighbour, PLACE])
+
+    warnings = {x.code: x.value for x in life.others.reload(case).meter_warnings}
+    assert warnings == {"meter_unknown": "1000", "meter_on_first_property": "Storgata 3"}
 
 
 def test_a_swap_at_an_address_that_was_never_imported_questions_no_neighbour(life):
@@ -209,8 +237,10 @@ def test_a_swap_that_is_reported_twice_is_billed_once_also_if_the_first_is_undon
     assert [len(billed(life, each)) for each in (first, second)] == [0, 1]
 
 
-def test_staff_can_confirm_a_job_that_looks_repeated(life):
-    _, second = (accept(life, on_paper(life)) for _ in range(2))
+@pytest.mark.parametrize("numbers", [("1000", "1001"), ("1000", "1002"), ("999", "1001")])
+def test_staff_can_confirm_a_job_that_looks_repeated(life, numbers):
+    accept(life, on_paper(life))
+    second = accept(life, on_paper(life, *numbers))
     with pytest.raises(RemoteRefusal, match="InvalidRequest"):
         life.call("staff", ReportMeterWork(case_id=second.case_id))
     life.call("staff", ReportMeterWork(case_id=second.case_id, sure=True))

@@ -30,6 +30,7 @@ WarningCode = Literal[
     "reading_too_low",
     "reading_too_high",
     "reading_not_new",
+    "meter_on_first_property",
     "reading_unchecked",
     "flat_in_house",
     "order_number_unknown",

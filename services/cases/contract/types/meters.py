@@ -67,7 +67,7 @@ METER_COLUMNS = ColumnSpec(
         "snr": ["seksjonsnummer", "seksjonsnr", "snr"],
         "reading": [
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),
-            *("sisteavlesning", "avlesning", "standm", "stand", "reading"),
+            *("sisteavlesning", "avlesning", "nystand", "standm", "stand", "reading"),
         ],
         "read_on": [
             "avlesningsdato",
@@ -77,7 +77,9 @@ METER_COLUMNS = ColumnSpec(
             "sisteavlestdato",
             "sistavlest",
             "avlest",
+            "avlesen",
             "readon",
+            "readingdate",
             "dato",
         ],
         "removed_on": [

@@ -1,0 +1,38 @@
+"""The list of layers. See docs/map-layers.md."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.cases.contract.operations.map_layers import ListMapLayers
+from services.cases.contract.types.map_layers import MapLayers, MapLayerView
+from services.chassis import clock
+from services.identity.contract.operations.utilities import ListUtilities
+from services.identity.contract.types.utilities import MapCentre, Utilities, UtilityView
+from tests.unit.gateway.people import SIGRID, by_cookie
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.mark.parametrize(("west", "is_questioned"), [(5.2, False), (11.2, True)])
+async def test_a_layer_in_the_next_utm_zone_is_questioned(staff_client, bus, west, is_questioned):
+    names = {"utility": "fjordby", "name": "Fjordby", "short_name": "F", "duty_phone": "110"}
+    utility = UtilityView(**names, centre=MapCentre(lat=60.4, lon=5.3))
+    bus.answer(ListUtilities, Utilities(items=[utility]))
+    texts = dict.fromkeys(("layer_id", "name", "code", "origin", "updated_by", "version"), "x")
+    layer = MapLayerView(
+        **texts,
+        kind="pipes",
+        source="file",
+        objects=1,
+        skipped=0,
+        bounds=(west, 60.3, west + 0.2, 60.5),
+        updated_at=clock.now(),
+    )
+    bus.answer(ListMapLayers, MapLayers(items=[layer]))
+    administrator = SIGRID.model_copy(update={"roles": frozenset({"administrator"})})
+    bus.open_session("admin", administrator, "operator")
+
+    page = await staff_client.get("/kartlag", headers=by_cookie("admin"))
+    assert page.status_code == 200
+    assert ("km fra vannverket" in page.text) == is_questioned

@@ -23,6 +23,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import postal_lines
 from services.chassis.norway.places import CadastralNumber, parse
 
+CLIENT = ("owner_name", "owner_address")
 TYPED_IN = frozenset({"text", "long_text", "number", "date", "choice", "choices", "yes_no"})
 """The field types that staff can copy from an application. The rest is in the scan."""
 
@@ -63,12 +64,12 @@ def subject_of(case_type: CaseTypeView) -> list[FieldView]:
 
 
 def questions_of(case_type: CaseTypeView) -> list[FieldView]:
-    """Return the questions about the work, all of them optional."""
+    """Return the questions about the work and its client, all of them optional."""
     return [
         _optional(view)
         for step in case_type.steps
-        if step.key not in ("parties", "attachments")
         for view in step.fields
+        if step.key not in ("parties", "attachments") or view.name in CLIENT
         if view.type in TYPED_IN and not view.touches
     ]
 

@@ -6,7 +6,7 @@ from typing import Any, Self
 
 from services.cases.case.locked import LockedCase
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.registered_answers import as_client, with_answers
+from services.cases.catalogue.registered_answers import with_answers, with_client
 from services.cases.contract.events.life import CaseCreated
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.parties import NO_FIRM, ClientView, FirmRef, PersonRef
@@ -82,7 +82,7 @@ class LockedDraft(LockedCase):
     ) -> Self:
         """Create a person's case with the answers that staff typed. Raises InvalidForm."""
         person = ClientView(kind="person", name=name, address=address)
-        form = with_answers(case_type, {}, as_client(case_type, person) | values)
+        form = with_answers(case_type, {}, with_client(case_type, person, values))
         return cls.begin(work, case_type, NO_FIRM, form=form, addressee=person)
 
     def set_type(self, case_type: CaseType) -> None:

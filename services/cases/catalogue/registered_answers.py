@@ -19,6 +19,13 @@ def as_client(case_type: CaseType, person: ClientView) -> dict[str, Any]:
     return {name: value for name, value in answers.items() if name in case_type.fields}
 
 
+def with_client(case_type: CaseType, person: ClientView, typed: dict[str, Any]) -> dict[str, Any]:
+    """Return the typed answers, with the person as the client unless they name another."""
+    if typed.get(CLIENT_NAME) not in (None, "", person.name):
+        return typed
+    return typed | {x: typed.get(x) or own for x, own in as_client(case_type, person).items()}
+
+
 def client_answers_of(case_type: CaseType, form: dict[str, Any], person: ClientView) -> set[str]:
     """Return the answers about the client that repeat the person's details, and so follow them."""
     own = as_client(case_type, person)

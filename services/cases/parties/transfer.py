@@ -48,7 +48,8 @@ def eligible_firm(case: LockedCase, orgnr: str) -> FirmRef:
     if case.row.is_ex_officio:
         raise ActionNotOpen(action="transfer_case", status=case.row.status, reason="status")
     appeal = case.row.appeal if case.row.status == "appealed" else None
-    if case.row.applicant.is_person and appeal and appeal.registered_for == "applicant":
+    has_appealed = appeal is not None and appeal.registered_for == "applicant"
+    if case.row.applicant.is_person and (has_appealed or case.row.lifecycle == "appeal"):
         # The firm would get the person's answers, and could withdraw their appeal.
         raise InvalidRequest(errors=[FieldError(field="orgnr", code="person_has_appealed")])
     if set(firm.professions).isdisjoint(case.type.definition.professions):

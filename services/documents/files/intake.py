@@ -25,8 +25,8 @@ from services.documents.files.rules import filenames
 from services.documents.files.store import uploads
 from services.documents.journal.letter_shielding import shield_new
 from services.documents.journal.locked_document import LockedDocument
-from services.documents.model import CaseAccess, Document, Upload
-from services.documents.store import cases, documents
+from services.documents.model import Document, Upload
+from services.documents.store import cases, documents, posting
 from services.documents.store.inspector_calls import wake_inspector
 
 _KIND = re.compile(r"[A-Z][A-Z0-9_]{1,39}")
@@ -118,12 +118,6 @@ def quarantine(
     is_sent = entry is not None or is_firm_folder(upload.case_id)
     redacts = entry.redacts if entry else None
     is_numbered = is_sent and redacts is None
-    is_private = (
-        entry is not None
-        and is_numbered
-        and upload.journal_type in ("I", "U")
-        and work.session.get_one(CaseAccess, upload.case_id).is_persons
-    )
     row = Document(
         id=document_id or new_id(),
         utility=upload.utility,
@@ -152,9 +146,10 @@ def quarantine(
         leased_until=work.now,
         publication="waiting" if is_numbered and entry and upload.journal_type == "U" else None,
         shielding_revision=0,
-        private_party=is_private,
-        posting="waiting" if is_private and upload.journal_type == "U" else None,
+        private_party=False,
     )
+    if entry and is_numbered:
+        posting.follow_correspondent(work.session, row)
     if redacts:
         documents.link_redacted_copy(work.session, row)
     work.session.add(row)
@@ -162,7 +157,7 @@ def quarantine(
     upload.document_id = row.id
     document = LockedDocument(work, row)
     document.upload(entry.shield if entry else None)
-    if is_private and document.shielding is None:
+    if row.private_party and document.shielding is None:
         shield_new(work, row.case_id, [row.id])
         return LockedDocument.lock(work, row)
     return document

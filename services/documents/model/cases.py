@@ -9,6 +9,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types.enums import Status, WaitingOn
+from services.chassis.norway.words import plain_words
 from services.documents.model.base import Base
 
 CASE_WORDS = "journal_words(type_title, title, place)"
@@ -75,6 +76,19 @@ class CaseAccess(Base):
     def is_persons(self) -> bool:
         """Whether the applicant is a person, so that no firm has been attached."""
         return self.private_party is not None and not self.firm_id
+
+    def is_person(self, correspondent: str) -> bool:
+        """Return whether a sender or recipient is the person; blank means the applicant."""
+        if not correspondent:
+            return self.is_persons
+        return (
+            set(plain_words(correspondent)) == set(plain_words(self.private_party or "")) != set()
+        )
+
+    def may_reveal_person(self, correspondent: str) -> bool:
+        """Return whether an entry is to be shielded with the person's application."""
+        names = {word for word in plain_words(self.private_party or "") if len(word) > 1}
+        return self.is_persons or not names.isdisjoint(plain_words(correspondent))
 
     @property
     def journal_title(self) -> str:

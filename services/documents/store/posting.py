@@ -50,3 +50,13 @@ def drop_waiting(session: Session, case_id: str) -> None:
     """Mark the case's waiting letters as not needed."""
     waiting = update(Document).filter_by(case_id=case_id, posting="waiting")
     session.execute(waiting.values(posting="not_needed"))
+
+
+def follow_correspondent(session: Session, file: Document) -> None:
+    """Set whether a file that staff have added concerns a private person, and is posted to them."""
+    if file.journal_type not in ("I", "U"):
+        return
+    case = session.get_one(CaseAccess, file.case_id)
+    file.private_party |= case.may_reveal_person(file.correspondent)
+    if file.journal_type == "U" and file.posting in (None, "waiting"):
+        file.posting = "waiting" if case.is_person(file.correspondent) else None

@@ -9,7 +9,12 @@ from services.cases.case import records
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.catalogue.receipt import format_answer
-from services.cases.catalogue.registered_answers import as_client, client_answers_of, with_answers
+from services.cases.catalogue.registered_answers import (
+    CLIENT_NAME,
+    as_client,
+    client_answers_of,
+    with_answers,
+)
 from services.cases.contract.errors import ActionNotOpen, InvalidForm
 from services.cases.contract.events.life import RegistrationCorrected
 from services.cases.contract.operations.staff_cases import (
@@ -90,8 +95,11 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     details = {"name": request.name, "address": request.postal_address}
     row.addressee = person.model_copy(update={k: v for k, v in details.items() if v})
     following = client_answers_of(case.type, before, person)
+    following -= {k for k, v in request.values.items() if v and v != before.get(k)}
+    if CLIENT_NAME not in following:
+        following.clear()
     renamed = {k: v for k, v in as_client(case.type, row.addressee).items() if k in following}
-    form = with_answers(case.type, before, renamed | request.values)
+    form = with_answers(case.type, before, request.values | renamed)
     changed = [name for name in case.type.fields if form.get(name) != before.get(name)]
     rows = _changes(case, person, form, [name for name in changed if name not in renamed])
     if not rows:

@@ -16,6 +16,7 @@ _REGISTER = text(
                     FROM letter_job WHERE letter_job.case_id = document.case_id
                         AND document_id = document.id
                 ), CASE WHEN letter = 'appeal' THEN 'Klageinstansen' ELSE firm_name END)
+                WHEN document.private_party THEN coalesce(case_access.private_party, firm_name)
                 WHEN document.firm_id <> case_access.firm_id THEN uploader_name
                 ELSE firm_name END AS party,
             extract(year FROM sent_at AT TIME ZONE 'Europe/Oslo')::int AS year
@@ -47,7 +48,7 @@ def register_next(session: Session) -> int:
     """Number the oldest accepted entries that have no running number, and return their count.
 
     An entry without a correspondent gets a letter's addressee, the uploader if that was another
-    firm's user, or else the applicant firm. A completion letter reaches the client through the
-    firm. Entries of a case from an earlier release wait until its names are published.
+    firm's user, or else the applicant at the time. A completion letter reaches the client through
+    the firm. Entries of a case from an earlier release wait until its names are published.
     """
     return len(session.execute(_REGISTER, {"limit": BATCH_SIZE}).all())

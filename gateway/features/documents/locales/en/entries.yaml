@@ -11,7 +11,7 @@ journal:
     incoming: Sender
     outgoing: Recipient
     either: Sender or recipient
-  correspondent_help: Leave it empty for the applicant that has the case.
+  correspondent_help: Leave this empty for the applicant. You must send a document for anyone else yourself.
 correction:
   title: Correct the entry
   history: Corrections

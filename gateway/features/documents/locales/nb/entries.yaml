@@ -11,7 +11,7 @@ journal:
     incoming: Avsender
     outgoing: Mottaker
     either: Avsender eller mottaker
-  correspondent_help: La feltet stå tomt hvis det er søkeren som har saken.
+  correspondent_help: La feltet stå tomt hvis det er søkeren som har saken. Et dokument til andre må du sende selv.
 correction:
   title: Rett journalposten
   history: Rettinger

@@ -11,7 +11,7 @@ journal:
     incoming: Avsendar
     outgoing: Mottakar
     either: Avsendar eller mottakar
-  correspondent_help: Lat feltet stå tomt om det er søkjaren som har saka.
+  correspondent_help: La feltet stå tomt om det er søkjaren som har saka. Eit dokument til andre må du sende sjølv.
 correction:
   title: Rett journalposten
   history: Rettingar

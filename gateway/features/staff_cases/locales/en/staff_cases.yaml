@@ -11,6 +11,7 @@ register_case:
   postal_address: Postal address
   postal_help: As on the envelope, with the postcode and town on a line of their own.
   answers: Answers from the application
+  client_help: The applicant is the client, unless you enter another name here.
   submit: Register the case
   attach: Attach a firm to the case
   scan: Scanned copy

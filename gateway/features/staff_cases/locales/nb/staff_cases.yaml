@@ -11,6 +11,7 @@ register_case:
   postal_address: Postadresse
   postal_help: Som på konvolutten, med postnummer og poststed på egen linje.
   answers: Svar fra søknaden
+  client_help: Søkeren står som tiltakshaver, hvis du ikke skriver et annet navn her.
   submit: Registrer saken
   attach: Knytt et foretak til saken
   scan: Skannet kopi

@@ -11,6 +11,7 @@ register_case:
   postal_address: Postadresse
   postal_help: Som på konvolutten, med postnummer og poststad på eiga linje.
   answers: Svar frå søknaden
+  client_help: Søkjaren står som tiltakshavar, om du ikkje skriv eit anna namn her.
   submit: Registrer saka
   attach: Knyt eit føretak til saka
   scan: Skanna kopi

@@ -1,0 +1,111 @@
+"""Who an entry in a person's case is to or from, and who its client is. See docs/paper-cases.md."""
+
+from __future__ import annotations
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.parties import TransferCase
+from services.cases.contract.operations.reading import GetCase
+from services.documents.contract.operations import CompleteUpload, ShieldDocument, StartUpload
+from services.documents.contract.operations.journal import CorrectEntry
+from services.documents.contract.parts import part_key
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.store.files import objects
+from tests.storage.lives.other_cases import TO
+from tests.storage.lives.test_paper_appeals import appeal
+from tests.storage.lives.test_paper_cases import SHIELD, register_on_page
+from tests.storage.lives.town import ORGNRS
+from tests.support.inputs.pdf import pdf_tall_report
+
+PLOT = {"properties.0.address": "164/987"}
+
+
+def add_document(life, case, correspondent, journal_type="U"):
+    """Add a document as staff, and return its id before it is inspected."""
+    pdf = pdf_tall_report(1)
+    entry = {"journal_type": journal_type, "title": "Kopi", "correspondent": correspondent}
+    start = StartUpload(
+        case_id=case.case_id, filename="kopi.pdf", size=len(pdf), kind="ANNET", entry=entry
+    )
+    upload_id = life.town.call("staff", start).upload_id
+    objects().put(part_key(upload_id, 1), [pdf], len(pdf))
+    return life.town.call("staff", CompleteUpload(upload_id=upload_id)).document_id
+
+
+def transfer(life, case):
+    life.town.call("staff", TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt"))
+
+
+def is_listed(life, document_id):
+    life.town.portal.work(inspect_next_file)
+    return document_id in [each.document_id for each in life.others.unposted()]
+
+
+def test_only_a_document_for_the_applicant_is_posted_to_their_address(life):
+    case = life.others.register("SAN")
+    names = ("", ", ".join(reversed(TO["name"].upper().split())), "Nils Nabo")
+    ids = [add_document(life, case, name) for name in names]
+    assert [is_listed(life, each) for each in ids] == [True, True, False]
+
+    for document_id, name in ((ids[0], "Nils Nabo"), (ids[2], TO["name"])):
+        life.others.call(CorrectEntry(document_id=document_id, correspondent=name, reason="Feil"))
+    assert [is_listed(life, each) for each in ids] == [False, True, True]
+
+
+@pytest.mark.parametrize("shields_first", [True, False])
+def test_a_document_for_the_person_is_posted_and_shielded_after_a_transfer(life, shields_first):
+    others, case = life.others, life.others.register("SAN")
+    shield = ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD)
+    if shields_first:
+        others.call(shield)
+    transfer(life, case)
+    ids = [add_document(life, case, name) for name in (TO["name"], "")]
+    assert [is_listed(life, each) for each in ids] == [True, False]
+    if not shields_first:
+        others.call(shield)
+
+    shown = [each.document_id for each in others.entries(case, "b")]
+    assert [each in shown for each in ids] == [False, True]
+
+
+def test_a_scan_that_is_inspected_after_a_transfer_is_still_from_the_person(life):
+    case = life.others.register("SAN")
+    scan = add_document(life, case, "", "I")
+    transfer(life, case)
+    life.town.portal.work(inspect_next_file)
+    life.town.settle()
+
+    [entry] = [each for each in life.others.entries(case) if each.document_id == scan]
+    assert entry.correspondent == TO["name"]
+
+
+def test_a_persons_appeal_case_is_not_transferred(life):
+    own_case = appeal(life.others, life.others.decide(life.others.register("SAN")))
+
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        transfer(life, own_case)
+    assert "bytt-foretak" not in life.town.get("staff", f"/saker/{own_case.case_id}").text
+
+
+def test_the_form_takes_a_client_who_is_not_the_applicant(life):
+    sent = register_on_page(life.town, owner_name="Sameiet Lia", **PLOT)
+
+    case = life.call("staff", GetCase(case_id=sent.headers["location"].split("/")[-1]))
+    assert (case.applicant.name, case.client.name) == (TO["name"], "Sameiet Lia")
+    assert "owner_address" not in case.values
+
+
+@pytest.mark.parametrize(
+    ("typed", "client"),
+    [({"owner_name": "Sameiet Lia"}, "Sameiet Lia"), ({"name": "Pia Rettesen"}, "Pia Rettesen")],
+)
+def test_the_correction_form_changes_the_client_or_lets_it_follow(life, typed, client):
+    sent = register_on_page(life.town, **PLOT)
+    case = life.call("staff", GetCase(case_id=sent.headers["location"].split("/")[-1]))
+    shown = {name: case.values[name] for name in ("owner_name", "owner_address")}
+    form = TO | PLOT | shown | typed | {"reason": "Skrivefeil", "seen": str(case.version)}
+    sent = life.town.post(f"/saker/{case.case_id}/rett-opplysninger", form)
+
+    assert sent.status_code == 303
+    assert life.others.reload(case).client.name == client

@@ -18,6 +18,7 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 
 SAME_JOB_WITHIN = timedelta(days=60)
+_JOBS = select(Case, MeterJob).join(MeterJob, MeterJob.case_id == Case.id).order_by(Case.number)
 
 
 def set_line(
@@ -34,52 +35,71 @@ def set_line(
         if job.repeats:
             _bill(work, row, job, even_if_repeated=even_if_repeated)
         return
-    job.line = line
-    _replace_facts(work, row, before, line)
     if before and not job.repeats:
-        _append(
-            work, row, before.model_copy(update={"swap_id": new_id(), "reverses": before.swap_id})
-        )
-    if line:
-        _bill(work, row, job, even_if_repeated=even_if_repeated)
-    for other_row, other in _same_jobs(work.session, row, before) if before else ():
-        if other.repeats == row.number:
-            _bill(work, other_row, other)
+        _reverse(work, row, before)
+    job.line, job.repeats = line, ""
+    _bill(work, row, job, even_if_repeated=even_if_repeated)
+    if before:
+        _release_repeats(work, row, before)
 
 
 def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = False) -> None:
+    """Give the job its line, and the register its facts, unless it repeats another job."""
     if job.line is None:
         return
-    same = [] if even_if_repeated else _same_jobs(work.session, row, job.line)
-    job.repeats = next((x.number or "" for x, other in same if not other.repeats), "")
+    job.repeats = "" if even_if_repeated else _find_billed(work.session, row, job.line)
     job.is_waiting = bool(job.repeats)
     if not job.repeats:
         _append(work, row, job.line)
+        facts = _facts_of(job.line, local_day(work.now))
+        register.add(work.session, row.utility, facts, row.number or "")
+        register.refresh(work.session, row.utility, [each.key for each in facts])
 
 
-def _same_jobs(session: Session, row: Case, line: MeterSwapView) -> list[tuple[Case, MeterJob]]:
-    """Return other cases' jobs that remove or fit the same meter, there and about that time."""
+def _reverse(work: Work, row: Case, line: MeterSwapView) -> None:
+    _append(work, row, line.model_copy(update={"swap_id": new_id(), "reverses": line.swap_id}))
+    keys = _meters(line)
+    register.withdraw(work.session, row.utility, keys, MeterFact.case_number == row.number)
+    register.refresh(work.session, row.utility, keys)
 
-    def meters(each: MeterSwapView) -> tuple[str, str]:
-        return meter_key(each.old_number), meter_key(each.new_number)
 
+def _release_repeats(work: Work, row: Case, withdrawn: MeterSwapView) -> None:
+    """Bill a repeat of a withdrawn line. One that differs or was dismissed is listed instead."""
+    held = _JOBS.where(MeterJob.utility == row.utility, MeterJob.repeats == row.number)
+    for other_row, job in work.session.execute(held).all():
+        if job.line and (billed := _find_billed(work.session, other_row, job.line)):
+            job.repeats = billed
+        elif job.line and job.is_waiting and _content(job.line) == _content(withdrawn):
+            _bill(work, other_row, job)
+        else:
+            job.line, job.repeats, job.is_waiting = None, "", True
+
+
+def _find_billed(session: Session, row: Case, line: MeterSwapView) -> str:
+    """Return the number of another case that removes or fits the same meter, there and then."""
     reported = select(MeterFact.case_number).where(
-        MeterFact.utility == row.utility, MeterFact.key.in_(meters(line))
+        MeterFact.utility == row.utility, MeterFact.key.in_(_meters(line))
     )
-    jobs = (
-        select(Case, MeterJob)
-        .join(MeterJob, MeterJob.case_id == Case.id)
-        .where(Case.utility == row.utility, Case.number.in_(reported), Case.id != row.id)
-        .order_by(Case.number)
-    )
-    return [
-        (other, job)
-        for other, job in session.execute(jobs)
+    others = _JOBS.where(Case.utility == row.utility, Case.number.in_(reported), Case.id != row.id)
+    same = (
+        other.number or ""
+        for other, job in session.execute(others)
         if job.line
-        and any(own and own == its for own, its in zip(meters(line), meters(job.line), strict=True))
+        and any(
+            own and own == its for own, its in zip(_meters(line), _meters(job.line), strict=True)
+        )
         and job.line.property.plot == line.property.plot
         and abs(job.line.done_on - line.done_on) <= SAME_JOB_WITHIN
-    ]
+    )
+    return next(same, "")
+
+
+def _meters(line: MeterSwapView) -> tuple[str, str]:
+    return meter_key(line.old_number), meter_key(line.new_number)
+
+
+def _content(line: MeterSwapView) -> tuple[object, ...]:
+    return *_meters(line), line.old_reading, line.new_reading or 0, line.done_on
 
 
 def _append(work: Work, row: Case, line: MeterSwapView) -> None:
@@ -90,24 +110,10 @@ def _append(work: Work, row: Case, line: MeterSwapView) -> None:
     )
 
 
-def _replace_facts(
-    work: Work, row: Case, before: MeterSwapView | None, line: MeterSwapView | None
-) -> None:
-    session, number = work.session, row.number or ""
-    old, new = (_facts_of(each, local_day(work.now)) if each else [] for each in (before, line))
-    if old:
-        register.withdraw(
-            session, row.utility, [x.key for x in old], MeterFact.case_number == number
-        )
-    if new:
-        register.add(session, row.utility, new, number)
-    register.refresh(session, row.utility, {each.key for each in (*old, *new)})
-
-
 def _facts_of(line: MeterSwapView, today: date) -> list[Fact]:
     """Return the removal and the fitting. A meter that replaces itself stays in use."""
     place, day = Place.of(line.property), line.done_on
-    old, new = meter_key(line.old_number), meter_key(line.new_number)
+    old, new = _meters(line)
     facts = (
         Fact(old, line.old_number, "removed", place, line.old_reading, day, day, today),
         Fact(new, line.new_number, "fitted", place, line.new_reading, day, None, today),

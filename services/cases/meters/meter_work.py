@@ -23,6 +23,7 @@ from services.cases.meters.model import MeterJob
 from services.cases.meters.warnings import about_meters
 from services.cases.store import access, submissions
 from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages.editing import version_of
 
 LONG_BEFORE = timedelta(days=90)
 DONE_ON: Texts = {"nb": "Utført", "nn": "Utført", "en": "Done on"}
@@ -51,6 +52,7 @@ def view(case: GuardedCase) -> MeterWork | None:
         values["done_on"] = str(job.done_on or "")
     return MeterWork(
         values=values,
+        version=version_of(dict(values.items())),
         missing=job.missing if job else missing,
         is_waiting=bool(job and job.is_waiting),
         repeats=job.repeats if job and not case.by_firm else "",
@@ -61,9 +63,10 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     """Store the answers in the form and the journal, and bring a finished job's line up to date."""
     register.lock(case.work.session, case.row.utility)
     row, allowed = case.row, view(case)
-    given = request.model_dump(exclude={"case_id", "sure"}, exclude_none=True)
+    given = request.model_dump(exclude={"case_id", "sure", "seen"}, exclude_none=True)
     if allowed is None or given.keys() - allowed.values.keys():
         raise ActionNotOpen(action="report_meter_work", status=row.status, reason="status")
+    request.ensure_newest(allowed.version)
     job, done_on = case.work.session.get(MeterJob, row.id), given.pop("done_on", None)
     if done_on and done_on > local_day(case.work.now):
         raise InvalidRequest(errors=[FieldError(field="done_on", code="meter_date_ahead")])

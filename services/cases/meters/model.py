@@ -79,7 +79,7 @@ class MeterJob(Base):
     done_on: Mapped[date | None]
     missing: Mapped[list[MeterWorkField]] = mapped_column(ARRAY(Text))
     line: Mapped[MeterSwapView | None] = mapped_column(Json(MeterSwapView))
-    """What the job says, once it is complete. The register has its facts."""
+    """What the job says, once it is complete. The register has its facts once it is billed."""
     repeats: Mapped[str] = mapped_column(default="")
     """The number of the case that has billed the same job, while this one's line is held back."""
     is_waiting: Mapped[bool]

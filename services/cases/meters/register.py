@@ -59,9 +59,16 @@ def facts_of(session: Session, utility: str, keys: Collection[str]) -> dict[str,
 
 
 def list_near(
-    session: Session, utility: str, places: Sequence[Place], keys: Collection[str] = ()
+    session: Session,
+    utility: str,
+    places: Sequence[Place],
+    keys: Collection[str] = (),
+    without_case: str | None = None,
 ) -> list[Meter]:
-    """Return the meters that have been on these plots or streets, or have these keys."""
+    """Return the meters that have been on these plots or streets, or have these keys.
+
+    `without_case` is the number of a case whose facts are left out.
+    """
     streets = {street_of(each.address).street_key for each in places}
     near = select(MeterFact.key).where(
         MeterFact.utility == utility,
@@ -72,7 +79,7 @@ def list_near(
             _is_among(MeterFact.key, keys),
         ),
     )
-    return list_meters(session, utility, near)
+    return list_meters(session, utility, near, without_case)
 
 
 def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
@@ -84,8 +91,12 @@ def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
     return own or there
 
 
-def list_meters(session: Session, utility: str, keys: Select[str]) -> list[Meter]:
+def list_meters(
+    session: Session, utility: str, keys: Select[str], without_case: str | None = None
+) -> list[Meter]:
     which = MeterFact.key == any_(func.array(keys.correlate(None).scalar_subquery()))
+    if without_case:
+        which &= MeterFact.case_number != without_case
     return [derive(facts) for facts in _facts(session, utility, which).values()]
 
 

@@ -68,7 +68,8 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
         return
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
     places = [Place.of(each) for each in case.type.properties(shown)[:1]]
-    found = register.list_near(session, utility, places, [meter_key(old), meter_key(new)])
+    keys = meter_key(old), meter_key(new)
+    found = register.list_near(session, utility, places, keys, without_case=case.row.number)
     if not (found and places and identity.uses(session, utility, "meters")):
         return
     in_use = {each.key for each in found if not each.removed_on}

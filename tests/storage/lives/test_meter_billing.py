@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from collections import Counter
 from itertools import count
 
@@ -154,6 +155,7 @@ def test_a_job_without_answers_is_listed_until_staff_complete_or_dismiss_it(life
     assert len(waiting(life)) == 2
 
     removal = {"old_meter_number": "1000", "old_meter_reading": "12,5", "done_on": str(days(-1))}
+    removal["seen"] = life.others.reload(cases[0]).meter_work.version
     life.town.post(f"/saker/{cases[0].case_id}/maler", removal)
     life.others.call(DismissMeterJob(case_id=cases[1].case_id))
     assert [[(x.old_reading, x.new_number) for x in billed(life, case)] for case in cases] == [
@@ -232,9 +234,47 @@ def test_a_swap_that_is_reported_twice_is_billed_once_also_if_the_first_is_undon
     assert [len(billed(life, each)) for each in (first, second)] == [1, 0]
     assert f"Samme jobb som i {first.number}" in life.town.shown("/malere")
 
-    life.others.call(DismissMeterJob(case_id=second.case_id))
     life.others.call(ReopenNotice(case_id=first.case_id, reason="Meldt to ganger"))
     assert [len(billed(life, each)) for each in (first, second)] == [0, 1]
+
+
+@pytest.mark.parametrize(("reading", "is_dismissed"), [(600, True), (900, True), (900, False)])
+def test_a_dismissed_or_differing_repeat_waits_for_staff_when_the_first_is_undone(
+    life, reading, is_dismissed
+):
+    first = accept(life, on_paper(life))
+    second = accept(life, on_paper(life, old_meter_reading=reading))
+    if is_dismissed:
+        life.others.call(DismissMeterJob(case_id=second.case_id))
+    assert [x.reading for x in life.call("staff", ListMeters(q="1000")).items] == [600]
+
+    life.others.call(ReopenNotice(case_id=first.case_id, reason="Sjekkes"))
+    assert (billed(life, second), waiting(life)) == ([], {second.number: []})
+    life.others.call(ReportMeterWork(case_id=second.case_id))
+    assert [x.old_reading for x in billed(life, second)] == [reading]
+
+
+def test_a_stale_form_does_not_revert_a_colleagues_correction(life):
+    case = accept(life, on_paper(life))
+    page = life.town.get("staff", f"/saker/{case.case_id}").text.partition('/maler"')[2]
+    stale = {
+        "seen": "".join(re.findall(r'name="seen" value="(\w+)"', page.partition("</form>")[0]))
+    }
+    life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=677))
+
+    form = stale | {"old_meter_reading": "600", "done_on": str(days(-4))}
+    assert life.town.post(f"/saker/{case.case_id}/maler", form).status_code == 409
+    assert [x.old_reading for x in billed(life, case)] == [677]
+
+
+def test_a_corrected_reading_is_compared_with_the_one_before_the_job(life):
+    load(life, ROW)
+    on = {"case_id": accept(life, on_paper(life)).case_id}
+
+    life.others.call(ReportMeterWork(**on, old_meter_reading=601, new_meter_number="1002"))
+    with pytest.raises(RemoteRefusal) as refusal:
+        life.call("staff", ReportMeterWork(**on, old_meter_reading=60100))
+    assert [each.code for each in refusal.value.errors] == ["reading_too_high"]
 
 
 @pytest.mark.parametrize("numbers", [("1000", "1001"), ("1000", "1002"), ("999", "1001")])

@@ -18,6 +18,7 @@ from services.cases.contract.types.meters import (
     WaitingMeterJobs,
 )
 from services.chassis.messages import Command, Nothing, OneLine, Query, firm, staff
+from services.chassis.messages.editing import Edit
 from services.chassis.messages.tables import DecimalMark
 from services.chassis.norway import Day, Property
 from services.chassis.norway.cadastre import Kommunenr
@@ -110,11 +111,11 @@ class ListWaitingMeterJobs(Query[WaitingMeterJobs]):
     access = READERS
 
 
-class ReportMeterWork(Command[CaseView]):
+class ReportMeterWork(Edit[CaseView]):
     """Add what an accepted case's meter work lacks; staff can also correct it.
 
     `meter_work` on the case says which fields can be sent. Raises CaseNotFound, ActionNotOpen,
-    InvalidForm, and InvalidRequest for a doubtful answer, unless confirmed with `sure`.
+    Overtaken, InvalidForm, and InvalidRequest for a doubtful answer, unless confirmed with `sure`.
     """
 
     access = firm(*FIRM_WRITERS, scope="cases:write") | staff(*EDITOR_ROLES)

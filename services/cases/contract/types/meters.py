@@ -194,6 +194,8 @@ class MeterWork(Message):
 
     values: dict[MeterWorkField, str]
     """The fields that the caller may send, with their present values."""
+    version: str = ""
+    """Send it as `seen`, so that a colleague's correction is not overwritten."""
     missing: list[MeterWorkField]
     is_waiting: bool
     """Whether the job is finished, and on the list of those that billing lacks."""

@@ -37,6 +37,7 @@ meters:
   missing: Missing
   not_exported: Not in any file
   repeats: The same job as in {number}
+  repeat_released: The job repeated another, which has been undone or corrected. Save if this one is to be billed.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.

@@ -37,6 +37,7 @@ meters:
   missing: Mangler
   not_exported: Er ikke med i noen fil
   repeats: Samme jobb som i {number}
+  repeat_released: Jobben gjentok en annen, som nå er angret eller rettet. Lagre hvis denne skal faktureres.
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.

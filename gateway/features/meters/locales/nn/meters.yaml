@@ -37,6 +37,7 @@ meters:
   missing: Manglar
   not_exported: Er ikkje med i noka fil
   repeats: Same jobb som i {number}
+  repeat_released: Jobben gjentok ein annan, som no er angra eller retta. Lagre om denne skal fakturerast.
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.

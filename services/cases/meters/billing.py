@@ -76,22 +76,22 @@ def _release_repeats(work: Work, row: Case, withdrawn: MeterSwapView) -> None:
 
 
 def _find_billed(session: Session, row: Case, line: MeterSwapView) -> str:
-    """Return the number of another case that removes or fits the same meter, there and then."""
+    """Return the number of another case whose billed job this line repeats, if any."""
     reported = select(MeterFact.case_number).where(
         MeterFact.utility == row.utility, MeterFact.key.in_(_meters(line))
     )
     others = _JOBS.where(Case.utility == row.utility, Case.number.in_(reported), Case.id != row.id)
-    same = (
-        other.number or ""
-        for other, job in session.execute(others)
-        if job.line
-        and any(
-            own and own == its for own, its in zip(_meters(line), _meters(job.line), strict=True)
-        )
-        and job.line.property.plot == line.property.plot
-        and abs(job.line.done_on - line.done_on) <= SAME_JOB_WITHIN
-    )
-    return next(same, "")
+    jobs = session.execute(others)
+    return next((x.number or "" for x, job in jobs if job.line and _repeats(line, job.line)), "")
+
+
+def _repeats(line: MeterSwapView, other: MeterSwapView) -> bool:
+    """Return whether both meters are the same, or one is, on the same plot at about that time."""
+    same = [
+        bool(own) and own == its for own, its in zip(_meters(line), _meters(other), strict=True)
+    ]
+    is_near = abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
+    return all(same) or (any(same) and is_near and line.property.plot == other.property.plot)
 
 
 def _meters(line: MeterSwapView) -> tuple[str, str]:

@@ -18,6 +18,7 @@ from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.meters import MeterWork, MeterWorkField
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.references import APPROVED
+from services.cases.domain.transitions.base import BUILDING
 from services.cases.meters import register, swaps
 from services.cases.meters.model import MeterJob
 from services.cases.meters.warnings import about_meters
@@ -26,25 +27,24 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.editing import version_of
 
 LONG_BEFORE = timedelta(days=90)
+FINAL_READING: Texts = {"nb": "Siste avlesning", "nn": "Siste avlesing", "en": "Last reading"}
 DONE_ON: Texts = {"nb": "Utført", "nn": "Utført", "en": "Done on"}
 
 
 def view(case: GuardedCase) -> MeterWork | None:
-    """Return what the actor may send. A firm can only add the new meter, if that is missing."""
+    """Return what the actor may send. A firm can add the new meter, and the final reading."""
     row, actor, asked = case.row, case.actor, swaps.asked_fields(case)
-    if not asked or row.work_status not in {*APPROVED, "closed"}:
+    if not asked or row.work_status not in {*APPROVED, *BUILDING, "closed"}:
         return None
     missing = swaps.missing_answers(case)
     if case.by_firm:
-        is_applicant = access.access_level_of(row, actor) == "applicant"
-        may_add = is_applicant and actor.has(*FIRM_WRITERS) and NEW_METER in missing
-        asked = [name for name in asked if may_add and name in swaps.NEW]
+        asked = _asked_of_firm(case, asked, missing)
     if not asked or not (case.by_firm or actor.has(*EDITOR_ROLES)):
         return None
     job = case.work.session.get(MeterJob, row.id) if row.work_status == "closed" else None
     if row.work_status == "closed" and not (job and (job.is_waiting or not case.by_firm)):
         return None
-    form = row.form_for(actor)
+    form = {} if case.by_firm else row.form_for(actor)
     values: dict[MeterWorkField, str] = {
         name: str(form.get(name, "")).removesuffix(".0") for name in asked
     }
@@ -57,6 +57,18 @@ def view(case: GuardedCase) -> MeterWork | None:
         is_waiting=bool(job and job.is_waiting),
         repeats=job.repeats if job and not case.by_firm else "",
     )
+
+
+def _asked_of_firm(
+    case: GuardedCase, asked: list[MeterWorkField], missing: list[MeterWorkField]
+) -> list[MeterWorkField]:
+    row, actor = case.row, case.actor
+    if access.access_level_of(row, actor) != "applicant" or not actor.has(*FIRM_WRITERS):
+        return []
+    wanted = {*swaps.NEW} if NEW_METER in missing else set()
+    if row.completed_on and swaps.has_early_reading(case, row.completed_on):
+        wanted.add("old_meter_reading")
+    return [name for name in asked if name in wanted]
 
 
 def report(case: LockedCase, request: ReportMeterWork) -> None:
@@ -75,6 +87,10 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         {k: v for k, v in case.type.normalise(given).items() if v is not None},
         sure=request.sure,
     )
+    if "old_meter_reading" in given and (job or row.completed_on):
+        if swaps.has_early_reading(case, row.completed_on) and not rows:
+            rows.append(records.row(FINAL_READING, f"{given['old_meter_reading']:.10g}"))
+        swaps.CONFIRMED.set(row, swaps.MeterData())
     if job and done_on and done_on != job.done_on:
         if done_on < local_day(row.begun_at) - LONG_BEFORE and not request.sure:
             raise InvalidRequest(errors=[FieldError(field="sure", code="meter_date_early")])

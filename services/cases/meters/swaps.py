@@ -8,12 +8,16 @@ from __future__ import annotations
 from datetime import date
 from typing import Literal
 
+from pydantic import BaseModel
+
 from services.cases.case import done_report
 from services.cases.case.guarded import GuardedCase
+from services.cases.case.plugins import PluginData
 from services.cases.catalogue.form_check import Values, condition_holds
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_meter
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.meters import MeterSwapView, MeterWorkField, meter_key
+from services.cases.domain.deadlines import local_day
 from services.cases.domain.references import APPROVED
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import billing, register
@@ -24,6 +28,14 @@ KIND = "meter_work"
 """The answer that says what is done. A case on paper may lack it."""
 OLD: tuple[MeterWorkField, ...] = ("old_meter_number", "old_meter_reading")
 NEW: tuple[MeterWorkField, ...] = ("new_meter_number", "new_meter_reading")
+
+
+class MeterData(BaseModel):
+    is_reading_confirmed: bool = True
+
+
+CONFIRMED = PluginData("meters", MeterData)
+"""Set once the old meter's reading has been given after the work."""
 
 
 def asked_fields(case: GuardedCase) -> list[MeterWorkField]:
@@ -55,6 +67,14 @@ def missing_answers(case: GuardedCase) -> list[MeterWorkField]:
     return [name for name in asked_fields(case) if not given.get(name, True)]
 
 
+def has_early_reading(case: GuardedCase, done_on: date | None) -> bool:
+    """Return whether the old meter's reading may have been written before the work was done."""
+    row = case.row
+    if "old_meter_reading" not in asked_fields(case) or CONFIRMED.get(row) or _day_in_form(case):
+        return False
+    return not (done_on and row.submitted_at and done_on < local_day(row.submitted_at))
+
+
 def reading_of(shown: Values, meter: Literal["old", "new"]) -> float | None:
     """Return a form's reading. A utility's own form may use the name for another type."""
     value = shown.get(f"{meter}_meter_reading")
@@ -78,7 +98,7 @@ def follow_status(case: GuardedCase, before: Status) -> None:
             job := MeterJob(
                 case_id=row.id,
                 utility=row.utility,
-                done_on=_done_on(case),
+                done_on=_day_in_form(case) or row.completed_on,
                 missing=[],
                 is_waiting=True,
             )
@@ -91,6 +111,8 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
     shown, asked = case.type.visible(case.row.form), asked_fields(case)
     places = case.type.properties(shown)
     job.missing = [*missing_answers(case), *(() if job.done_on else ("done_on",))]
+    if has_early_reading(case, job.done_on) and "old_meter_reading" not in job.missing:
+        job.missing = ["old_meter_reading", *job.missing]
     job.is_waiting = bool(job.missing or not places)
     if job.done_on and not job.is_waiting:
         line = MeterSwapView(
@@ -108,8 +130,8 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
         billing.set_line(case.work, case.row, job, line, even_if_repeated=even_if_repeated)
 
 
-def _done_on(case: GuardedCase) -> date | None:
-    """Return the day of the work: the form's, unless that was a plan, or else the reported one."""
+def _day_in_form(case: GuardedCase) -> date | None:
+    """Return the form's day of the work, unless that was a plan."""
     field, written = case.type.fields.get("fitted_on"), case.row.form.get("fitted_on")
     day = date.fromisoformat(written) if written and field and field.type == "date" else None
-    return day if day and done_report.had_come(case, day) else case.row.completed_on
+    return day if day and done_report.had_come(case, day) else None

@@ -13,6 +13,11 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    DeliverCompletion,
+    DeliverItem,
+)
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
 from services.cases.contract.operations.meters import (
     CorrectMeter,
@@ -147,6 +152,27 @@ def test_a_firm_sends_the_new_number_after_the_case_has_closed(life):
         life.call("a", ReportMeterWork(case_id=case.case_id, new_meter_number="552"))
 
 
+@pytest.mark.parametrize("closes_first", [True, False])
+def test_a_reading_from_before_the_work_is_billed_only_when_it_is_confirmed(life, closes_first):
+    answers = swap("1000", "1001", properties=[PLACE])
+    answers.pop("fitted_on", None)
+    case = accept(life, life.town.submit("VMAL", **answers))
+    on = {"case_id": case.case_id}
+    photo = life.town.upload("måler.pdf", case_id=case.case_id)
+    life.others.call(DeliverItem(**on, item="meter_photo", document_ids=[photo]), "a")
+    life.others.call(DeliverCompletion(**on), "a")
+    if closes_first:
+        life.others.call(ApproveDocumentation(**on, sure=True))
+        assert (billed(life, case), waiting(life)) == ([], {case.number: ["old_meter_reading"]})
+
+    assert "Bekreft siste avlesning" in life.town.shown(f"/saker/{case.case_id}", "a")
+    life.others.call(ReportMeterWork(**on, old_meter_reading=1234), "a")
+    if not closes_first:
+        life.others.call(ApproveDocumentation(**on, sure=True))
+    assert ([x.old_reading for x in billed(life, case)], waiting(life)) == ([1234], {})
+    assert "Bekreft siste avlesning" not in life.town.shown(f"/saker/{case.case_id}", "a")
+
+
 def test_a_job_without_answers_is_listed_until_staff_complete_or_dismiss_it(life):
     cases = [life.others.register("VMAL") for _ in range(2)]
     for case in cases:
@@ -232,7 +258,7 @@ def test_a_swap_at_an_address_that_was_never_imported_questions_no_neighbour(lif
 def test_a_swap_that_is_reported_twice_is_billed_once_also_if_the_first_is_undone(life):
     first, second = (accept(life, on_paper(life)) for _ in range(2))
     assert [len(billed(life, each)) for each in (first, second)] == [1, 0]
-    assert f"Samme jobb som i {first.number}" in life.town.shown("/malere")
+    assert f"Samme måler som i {first.number}" in life.town.shown("/malere")
 
     life.others.call(ReopenNotice(case_id=first.case_id, reason="Meldt to ganger"))
     assert [len(billed(life, each)) for each in (first, second)] == [0, 1]

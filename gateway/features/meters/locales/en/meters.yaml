@@ -36,11 +36,15 @@ meters:
   waiting: Finished jobs that billing lacks
   missing: Missing
   not_exported: Not in any file
-  repeats: The same job as in {number}
+  repeats: The same meter as in {number}
   repeat_released: The job repeated another, which has been undone or corrected. Save if this one is to be billed.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
+  confirm_reading: Confirm the last reading
+  confirm_reading_help: The notice may have been sent before the work. Enter what the old meter showed when it was removed, so that the customer is billed correctly.
+  early_reading: The reading may be from before the work, and is not confirmed. Check it, and save.
+  send_reading: Send the reading
   send_number: Send the number
   line_missing: Billing lacks this job
   line_missing_help: Fill in what is missing, and the job enters the next file and the meter register.
@@ -119,7 +123,7 @@ field:
   meter_status_unknown: "\"{value}\" does not say that the meter is in use. Give its date of removal, or leave the column out."
   meter_numbers_several: The cell has several numbers. Give each meter a row.
   meter_plot_invalid: "\"{value}\" is not a cadastral number such as 164/123. The spreadsheet may have turned it into a date."
-  meter_job_repeated: The same job has already gone to billing from {value}. Save only if it needs another line.
+  meter_job_repeated: The same old or new meter has already gone to billing from {value}. Correct the number if this is another job. Save it unchanged only if it needs another line.
   meter_date_early: The date is long before the case came in. Check the year.
   meter_removed_before_read: The meter was read more than a year after it was removed.
   meter_twice: The same meter is at different places, on lines {lines}.

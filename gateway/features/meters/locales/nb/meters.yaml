@@ -36,11 +36,15 @@ meters:
   waiting: Ferdige jobber som faktureringen mangler
   missing: Mangler
   not_exported: Er ikke med i noen fil
-  repeats: Samme jobb som i {number}
+  repeats: Samme måler som i {number}
   repeat_released: Jobben gjentok en annen, som nå er angret eller rettet. Lagre hvis denne skal faktureres.
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
+  confirm_reading: Bekreft siste avlesning
+  confirm_reading_help: Meldingen kan være sendt før arbeidet. Skriv hva den gamle måleren viste da den ble tatt ned, så kunden blir fakturert riktig.
+  early_reading: Avlesningen kan være fra før arbeidet, og er ikke bekreftet. Kontroller den, og lagre.
+  send_reading: Send avlesningen
   send_number: Send nummeret
   line_missing: Faktureringen mangler denne jobben
   line_missing_help: Fyll ut det som mangler, så kommer jobben med i neste fil og i målerregisteret.
@@ -119,7 +123,7 @@ field:
   meter_status_unknown: «{value}» sier ikke at måleren er i bruk. Oppgi når den ble tatt ned, eller velg bort kolonnen.
   meter_numbers_several: Cellen har flere numre. Gi hver måler sin rad.
   meter_plot_invalid: «{value}» er ikke et matrikkelnummer som 164/123. Regnearket kan ha gjort det om til en dato.
-  meter_job_repeated: Samme jobb er alt sendt til fakturering fra {value}. Lagre bare hvis den skal ha en linje til.
+  meter_job_repeated: Samme gamle eller nye måler er alt sendt til fakturering fra {value}. Rett nummeret hvis dette er en annen jobb. Lagre uendret bare hvis den skal ha en linje til.
   meter_date_early: Datoen er lenge før saken kom inn. Sjekk årstallet.
   meter_removed_before_read: Måleren er avlest over et år etter at den ble tatt ned.
   meter_twice: Samme måler står på ulike steder, på linje {lines}.

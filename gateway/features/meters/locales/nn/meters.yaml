@@ -36,11 +36,15 @@ meters:
   waiting: Ferdige jobbar som faktureringa manglar
   missing: Manglar
   not_exported: Er ikkje med i noka fil
-  repeats: Same jobb som i {number}
+  repeats: Same målar som i {number}
   repeat_released: Jobben gjentok ein annan, som no er angra eller retta. Lagre om denne skal fakturerast.
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
+  confirm_reading: Stadfest siste avlesing
+  confirm_reading_help: Meldinga kan vere send før arbeidet. Skriv kva den gamle målaren viste då han vart teken ned, så kunden blir fakturert rett.
+  early_reading: Avlesinga kan vere frå før arbeidet, og er ikkje stadfesta. Kontroller henne, og lagre.
+  send_reading: Send avlesinga
   send_number: Send nummeret
   line_missing: Faktureringa manglar denne jobben
   line_missing_help: Fyll ut det som manglar, så kjem jobben med i neste fil og i målarregisteret.
@@ -119,7 +123,7 @@ field:
   meter_status_unknown: «{value}» seier ikkje at målaren er i bruk. Oppgi når han vart teken ned, eller vel bort kolonnen.
   meter_numbers_several: Cella har fleire nummer. Gi kvar målar si rad.
   meter_plot_invalid: «{value}» er ikkje eit matrikkelnummer som 164/123. Reknearket kan ha gjort det om til ein dato.
-  meter_job_repeated: Same jobb er alt send til fakturering frå {value}. Lagre berre om han skal ha ei linje til.
+  meter_job_repeated: Same gamle eller nye målar er alt send til fakturering frå {value}. Rett nummeret om dette er ein annan jobb. Lagre uendra berre om han skal ha ei linje til.
   meter_date_early: Datoen er lenge før saka kom inn. Sjekk årstalet.
   meter_removed_before_read: Målaren er avlesen over eit år etter at han vart teken ned.
   meter_twice: Same målar står på ulike stader, på linje {lines}.

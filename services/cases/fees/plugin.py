@@ -22,7 +22,7 @@ class Fees(Plugin):
             return
         if change.action == "cancel_registration":
             charges.credit_case(case.work, row, case.last_step.facts["reason"])
-        elif row.stage != "not_accepted" or case.work_terms:  # not one that was sent by mistake
+        elif row.stage != "not_accepted":
             charges.charge_case(case.work, row, change.at)
 
     def event_fields(self, case: GuardedCase, event: type[CaseEvent]) -> dict[str, Any]:

@@ -100,9 +100,12 @@ def undo_reset(session: Session, case: Case) -> None:
         case.complete_at = case.complete_at or complete_before_wait(session, case)
 
 
-def complete_before_wait(session: Session, case: Case) -> datetime | None:
-    """Return from when the case counted as complete before the current wait for the applicant."""
-    ends = [each.until for each in _intervals(session, case) if each.resets and each.until]
+def complete_before_wait(
+    session: Session, case: Case, begun_at: datetime | None = None
+) -> datetime | None:
+    """Return from when the case counted as complete before a wait, by default the current one."""
+    earlier = (x for x in _intervals(session, case) if begun_at is None or x.since < begun_at)
+    ends = [each.until for each in earlier if each.resets and each.until]
     return ends[-1] if ends else case.received_at
 
 

@@ -134,3 +134,22 @@ def test_a_reply_to_a_letter_that_was_never_sent_does_not_restart_the_six_weeks(
 
     assert others.receive(SupplementCase, case, answers=[answer]).deemed_at == case.deemed_at
     assert others.call(AcceptSupplement(**on)).deemed_at == case.deemed_at
+
+
+@pytest.mark.parametrize("is_accepted", [False, True])
+def test_undoing_a_letters_posting_after_the_reply_restores_the_earlier_day(life, is_accepted):
+    others = life.others
+    case = others.register("UTSL", ago=20)
+    on, first = {"case_id": case.case_id}, others.reload(case).deemed_at
+    others.call(AssignCase(**on))
+    asked = others.call(RequestInformation(**on, missing=[{"text": "Hvor?"}], severity="major"))
+    ids = [x.document_id for x in others.unposted()]
+    others.post()
+    answers = [{"item_id": asked.deficiencies[0].items[0].item_id, "text": "Her"}]
+    others.receive(SupplementCase, case, answers=answers)
+    if is_accepted:
+        others.call(AcceptSupplement(**on))
+    assert others.reload(case).deemed_at > first
+
+    life.town.post("/brev-til-post", {"go": "waiting", "document_ids": ids})
+    assert others.reload(case).deemed_at == first

@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.endings import CloseCase
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reading import GetCase
 from services.documents.contract.operations import CompleteUpload, ShieldDocument, StartUpload
@@ -14,7 +16,7 @@ from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store.files import objects
 from tests.storage.lives.other_cases import TO
 from tests.storage.lives.test_paper_appeals import appeal
-from tests.storage.lives.test_paper_cases import SHIELD, register_on_page
+from tests.storage.lives.test_paper_cases import SHIELD, charges, register_on_page
 from tests.storage.lives.town import ORGNRS
 from tests.support.inputs.pdf import pdf_tall_report
 
@@ -109,3 +111,14 @@ def test_the_correction_form_changes_the_client_or_lets_it_follow(life, typed, c
 
     assert sent.status_code == 303
     assert life.others.reload(case).client.name == client
+
+
+def test_a_notice_that_is_closed_unaccepted_says_so_and_is_free(life):
+    case = life.others.register("RORM")
+    life.others.post()
+    life.others.call(AssignCase(case_id=case.case_id))
+    life.others.call(CloseCase(case_id=case.case_id, sure=True))
+
+    [letter] = life.others.unposted()
+    assert "uten å godta meldingen" in life.town.read(letter)
+    assert [x for x in charges(life) if x.case_number == case.number] == []

@@ -85,6 +85,8 @@ METER_COLUMNS = ColumnSpec(
         "removed_on": [
             "nedtattdato",
             "nedtatt",
+            "nedtaksdato",
+            "utgattdato",
             "demontertdato",
             "demontert",
             "fjernetdato",

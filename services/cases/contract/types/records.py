@@ -59,6 +59,7 @@ RecordSubject = Literal[
     "answer_duty",
     "withdraw",
     "close",
+    "close_unaccepted",
     "reopen",
     "lapse",
     "appeal",

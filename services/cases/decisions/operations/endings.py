@@ -55,7 +55,8 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     if case.row.status == "received":
         take_if_unassigned(case)
     is_unanswered = case.row.lifecycle == "notice" and case.row.status in BEING_HANDLED
-    if is_unanswered and (case.work_terms or not request.accepts):
+    is_unaccepted = is_unanswered and bool(case.work_terms or not request.accepts)
+    if is_unaccepted:
         case.row.stage = "not_accepted"
     case.apply("close", facts={"reason": request.reason})
     case.row.interim_due_at = None
@@ -63,7 +64,9 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         CaseClosed,
         reason=request.reason,
         completed=case.row.is_completed,
-        record=records.of_step(case.last_step),
+        record=records.of_step(
+            case.last_step, subject="close_unaccepted" if is_unaccepted else None
+        ),
     )
     completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)

@@ -25,6 +25,7 @@ def on_letter_posted(event: LetterPosted, work: Work) -> None:
         _count_appeal_period(case, event)
     elif event.letter == "deficiency":
         _count_reply_period(case, event)
+        _undo_restart(case, event)
     elif event.source.startswith("step:"):
         sequence = int(event.source.removeprefix("step:"))
         _notify_step(case, work.session.get_one(CaseHistory, (row.id, sequence)), event.sent_on)
@@ -75,6 +76,17 @@ def _count_reply_period(case: LockedCase, event: LetterPosted) -> None:
     row.due_at = letter.due_at = freezes.move_out_of_freezes(session, row.utility, due_at)
     if is_first:
         clocks.move_pause(session, row, start_of_day(event.sent_on or written_on))
+
+
+def _undo_restart(case: LockedCase, event: LetterPosted) -> None:
+    """Restore the earlier deemed grant if an answered letter turns out not to have been sent."""
+    row, session = case.row, case.work.session
+    if event.sent_on or not row.deemed_at or row.status == "information_requested":
+        return
+    major = [each for each in letters.list_views(session, row.id) if each.severity == "major"]
+    if major and major[-1].sent_at <= event.written_at:
+        before = clocks.complete_before_wait(session, row, major[-1].sent_at)
+        row.complete_at = min(filter(None, (row.complete_at, before)), default=None)
 
 
 def _notify_step(case: LockedCase, step: CaseHistory, sent_on: date | None) -> None:

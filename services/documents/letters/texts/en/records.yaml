@@ -46,6 +46,7 @@ record:
     answer_duty: Obligation reported as fulfilled
     withdraw: The case is withdrawn
     close: The case is closed
+    close_unaccepted: The case is closed, and the notice is not accepted
     reopen_notice: The notice has been reopened
     reopen: The case is reopened
     lapse: The permit has lapsed

@@ -34,6 +34,7 @@ by_post:
     lapse: Arbeidet er ikke meldt startet i tide, og tillatelsen gjelder ikke lenger. Skal arbeidet gjøres, må dere søke på nytt.
     return_documentation: Vi kan ikke godkjenne dokumentasjonen ennå. Rett det som står nedenfor, og send det til oss senest {day}.
     close: Vi har avsluttet saken.
+    close_unaccepted: Vi har avsluttet saken uten å godta meldingen. Dette brevet gir ikke rett til å starte arbeidet. Skal det gjøres, må dere sende en ny melding.
     reopen: "Vi har åpnet saken igjen. Grunnen er:"
     reopen_notice: "Svaret vårt på meldingen gjelder ikke lenger, og vi behandler den på nytt. Vent med arbeidet til dere får nytt svar. Grunnen er:"
     admit_appeal: Klagen kom etter fristen, men vi behandler den likevel (forvaltningsloven § 31).

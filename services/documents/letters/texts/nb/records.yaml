@@ -46,6 +46,7 @@ record:
     answer_duty: Melding om oppfylt plikt
     withdraw: Saken er trukket
     close: Saken er avsluttet
+    close_unaccepted: Saken er avsluttet, og meldingen er ikke godtatt
     reopen_notice: Meldingen er åpnet igjen
     reopen: Saken er gjenåpnet
     lapse: Tillatelsen har falt bort

@@ -34,6 +34,7 @@ by_post:
     lapse: Arbeidet er ikkje meldt starta i tide, og løyvet gjeld ikkje lenger. Skal arbeidet gjerast, må de søkje på nytt.
     return_documentation: Vi kan ikkje godkjenne dokumentasjonen enno. Rett det som står nedanfor, og send det til oss seinast {day}.
     close: Vi har avslutta saka.
+    close_unaccepted: Vi har avslutta saka utan å godta meldinga. Dette brevet gir ikkje rett til å starte arbeidet. Skal det gjerast, må de sende ei ny melding.
     reopen: "Vi har opna saka att. Grunnen er:"
     reopen_notice: "Svaret vårt på meldinga gjeld ikkje lenger, og vi behandlar henne på nytt. Vent med arbeidet til de får nytt svar. Grunnen er:"
     admit_appeal: Klaga kom etter fristen, men vi behandlar henne likevel (forvaltningslova § 31).

@@ -46,6 +46,7 @@ record:
     answer_duty: Melding om oppfylt plikt
     withdraw: Saka er trekt
     close: Saka er avslutta
+    close_unaccepted: Saka er avslutta, og meldinga er ikkje godteken
     reopen_notice: Meldinga er opna att
     reopen: Saka er opna att
     lapse: Løyvet har falle bort

@@ -53,6 +53,7 @@ def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = Fals
         _append(work, row, job.line)
         facts = _facts_of(job.line, local_day(work.now))
         register.add(work.session, row.utility, facts, row.number or "")
+        register.mark_repeats(work.session, row.utility, facts, disputed=False)
         register.refresh(work.session, row.utility, [each.key for each in facts])
 
 
@@ -60,6 +61,8 @@ def _reverse(work: Work, row: Case, line: MeterSwapView) -> None:
     _append(work, row, line.model_copy(update={"swap_id": new_id(), "reverses": line.swap_id}))
     keys = _meters(line)
     register.withdraw(work.session, row.utility, keys, MeterFact.case_number == row.number)
+    facts = _facts_of(line, local_day(work.now))
+    register.mark_repeats(work.session, row.utility, facts, disputed=True)
     register.refresh(work.session, row.utility, keys)
 
 

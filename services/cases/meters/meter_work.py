@@ -50,8 +50,12 @@ def view(case: GuardedCase) -> MeterWork | None:
     }
     if job and not case.by_firm:
         values["done_on"] = str(job.done_on or "")
+    given = swaps.CONFIRMED.get(row)
     return MeterWork(
         values=values,
+        returned_reading=given.returned_reading
+        if given and not (case.by_firm and row.withheld)
+        else None,
         version=version_of(dict(values.items())),
         missing=job.missing if job else missing,
         is_waiting=bool(job and job.is_waiting),
@@ -66,7 +70,7 @@ def _asked_of_firm(
     if access.access_level_of(row, actor) != "applicant" or not actor.has(*FIRM_WRITERS):
         return []
     wanted = {*swaps.NEW} if NEW_METER in missing else set()
-    if row.completed_on and swaps.has_early_reading(case, row.completed_on):
+    if row.completed_on and swaps.needs_reading(case, row.completed_on):
         wanted.add("old_meter_reading")
     return [name for name in asked if name in wanted]
 
@@ -88,7 +92,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         sure=request.sure,
     )
     if "old_meter_reading" in given and (job or row.completed_on):
-        if swaps.has_early_reading(case, row.completed_on) and not rows:
+        if swaps.needs_reading(case, row.completed_on) and not rows:
             rows.append(records.row(FINAL_READING, f"{given['old_meter_reading']:.10g}"))
         swaps.CONFIRMED.set(row, swaps.MeterData())
     if job and done_on and done_on != job.done_on:

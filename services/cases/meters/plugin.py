@@ -7,9 +7,11 @@ from typing import Any
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Change, Plugin, RuleVerdict
+from services.cases.contract.events.duties import DutyAnswered
 from services.cases.contract.types.forms import AnswerWarning
 from services.cases.meters import meter_work, swaps
 from services.cases.meters.warnings import about_meters
+from services.chassis.messages import Event
 
 
 class Meters(Plugin):
@@ -18,6 +20,10 @@ class Meters(Plugin):
     def on_transition(self, case: LockedCase, change: Change) -> None:
         if change.before != case.row.status:
             swaps.follow_status(case, change.before)
+
+    def on_event(self, case: LockedCase, event: Event) -> None:
+        if isinstance(event, DutyAnswered):
+            swaps.compare_returned(case)
 
     def view_fields(self, case: GuardedCase) -> dict[str, Any]:
         warnings = [] if case.by_firm else about_meters(case)

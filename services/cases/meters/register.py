@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from typing import Any
+from typing import Any, cast
 
 from sqlalchemy import (
     ARRAY,
@@ -24,6 +24,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session
 
+from services.cases.contract.types.meters import MeterFactKind
 from services.cases.meters.model import MeterFact, MeterFlag
 from services.cases.meters.rules import Fact, Meter, Place, derive, street_of
 
@@ -114,6 +115,20 @@ def withdraw(session: Session, utility: str, keys: Collection[str], *which: Any)
     """Delete some facts of these meters, and return their number. Call `refresh` afterwards."""
     own = MeterFact.utility == utility, _is_among(MeterFact.key, keys)
     return len(session.scalars(delete(MeterFact).where(*own, *which).returning(MeterFact.id)).all())
+
+
+def mark_repeats(session: Session, utility: str, job: Sequence[Fact], *, disputed: bool) -> None:
+    """Mark or unmark the imported rows that say what a job's facts do. Call `refresh` afterwards.
+
+    They may have come from the job's own billing line, or be true anyway; only staff can tell.
+    """
+    before, after = ("imported", "disputed") if disputed else ("disputed", "imported")
+    for fact in job:
+        rows = select(MeterFact).filter_by(utility=utility, key=fact.key, kind=before)
+        for row in session.scalars(rows.filter_by(removed_on=fact.removed_on)).all():
+            if fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields)):
+                row.kind = cast("MeterFactKind", after)
+    session.flush()
 
 
 def refresh(session: Session, utility: str, keys: Collection[str]) -> None:

@@ -95,7 +95,14 @@ def derive(facts: Sequence[Fact]) -> Meter:
         [x] = facts
         read_on = None if x.reading is None else x.read_on
         return Meter(
-            x.key, x.number, x.place, x.removed_on, False, x.reading, read_on, not x.is_from_case
+            x.key,
+            x.number,
+            x.place,
+            x.removed_on,
+            x.kind == "disputed",
+            x.reading,
+            read_on,
+            not x.is_from_case,
         )
     meter, counted = None, list[Fact]()
     for day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
@@ -140,17 +147,19 @@ def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:
 
 
 def _after(meter: Meter | None, fact: Fact) -> Meter:
-    stated = Meter(fact.key, fact.number, fact.place, fact.removed_on)
+    stated = Meter(fact.key, fact.number, fact.place, fact.removed_on, fact.kind == "disputed")
     if meter is None:
         return stated
     is_here = meter.place.may_be(fact.place)
     if not fact.is_from_case:
         # Billing may have estimated a reading, so only staff can settle a conflict.
         is_read_since = meter.removed_on and fact.read_on and fact.read_on > meter.removed_on
-        is_disputed = (is_read_since or meter.has_conflict) and fact.kind == "imported"
+        is_removal = fact.removed_on and not meter.removed_on
+        is_disputed = (meter.has_conflict or (is_read_since and not fact.removed_on)) and is_here
+        is_disputed = is_disputed and fact.kind != "corrected" and not is_removal
         return stated._replace(
             number=max(fact.number, meter.number, key=len),  # a spreadsheet drops leading zeros
-            has_conflict=bool(is_disputed and is_here and not fact.removed_on),
+            has_conflict=stated.has_conflict or bool(is_disputed),
             place=fact.place.completed_by(meter.place) if is_here else fact.place,
             removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,
         )

@@ -31,7 +31,8 @@ NEW: tuple[MeterWorkField, ...] = ("new_meter_number", "new_meter_reading")
 
 
 class MeterData(BaseModel):
-    is_reading_confirmed: bool = True
+    returned_reading: float | None = None
+    """A different reading that was given when the meter was returned, until one is chosen."""
 
 
 CONFIRMED = PluginData("meters", MeterData)
@@ -67,10 +68,12 @@ def missing_answers(case: GuardedCase) -> list[MeterWorkField]:
     return [name for name in asked_fields(case) if not given.get(name, True)]
 
 
-def has_early_reading(case: GuardedCase, done_on: date | None) -> bool:
-    """Return whether the old meter's reading may have been written before the work was done."""
+def needs_reading(case: GuardedCase, done_on: date | None) -> bool:
+    """Return whether the old meter's reading is contradicted, or may be from before the work."""
     row = case.row
-    if "old_meter_reading" not in asked_fields(case) or CONFIRMED.get(row) or _day_in_form(case):
+    if given := CONFIRMED.get(row):
+        return given.returned_reading is not None
+    if "old_meter_reading" not in asked_fields(case) or _day_in_form(case):
         return False
     return not (done_on and row.submitted_at and done_on < local_day(row.submitted_at))
 
@@ -106,12 +109,28 @@ def follow_status(case: GuardedCase, before: Status) -> None:
         settle(case, job)
 
 
+def compare_returned(case: GuardedCase) -> None:
+    """Confirm or question the form's reading by the one given when the meter was returned."""
+    row, now = case.row, case.work.now
+    answered = (x for x in case.after_approval.duties if x.answered_at == now)
+    returned = next((x.number for x in answered if x.terms.code == "meter_returned"), None)
+    if returned is None or "old_meter_reading" not in asked_fields(case):
+        return
+    reported = reading_of(case.type.visible(row.form), "old")
+    is_same = reported is not None and int(reported) == int(returned)  # fitters omit the litres
+    CONFIRMED.set(row, MeterData(returned_reading=None if is_same else returned))
+    register.lock(case.work.session, row.utility)
+    job = case.work.session.get(MeterJob, row.id)
+    if job and not job.repeats and (job.line or job.is_waiting):
+        settle(case, job)
+
+
 def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) -> None:
     """Give a finished job its line, or put it on the list of those that lack something."""
     shown, asked = case.type.visible(case.row.form), asked_fields(case)
     places = case.type.properties(shown)
     job.missing = [*missing_answers(case), *(() if job.done_on else ("done_on",))]
-    if has_early_reading(case, job.done_on) and "old_meter_reading" not in job.missing:
+    if needs_reading(case, job.done_on) and "old_meter_reading" not in job.missing:
         job.missing = ["old_meter_reading", *job.missing]
     job.is_waiting = bool(job.missing or not places)
     if job.done_on and not job.is_waiting:

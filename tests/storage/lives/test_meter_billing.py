@@ -18,6 +18,7 @@ from services.cases.contract.operations.completion import (
     DeliverCompletion,
     DeliverItem,
 )
+from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
 from services.cases.contract.operations.meters import (
     CorrectMeter,
@@ -312,3 +313,28 @@ def test_staff_can_confirm_a_job_that_looks_repeated(life, numbers):
     life.call("staff", ReportMeterWork(case_id=second.case_id, sure=True))
 
     assert (len(billed(life, second)), waiting(life)) == (1, {})
+
+
+def test_imported_rows_that_repeat_an_undone_job_are_listed_until_it_is_accepted_again(life):
+    load(life, ROW)
+    case, day = accept(life, on_paper(life)), str(days(-5))
+    removed = ROW | {"reading": "600", "read_on": day, "removed_on": day}
+    load(life, removed, {"number": "1001", "address": PLACE["address"]})
+
+    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
+    conflicts = life.call("staff", ListMeters(conflicts=True)).items
+    assert [x.number for x in conflicts] == ["1000", "1001"]
+    assert "angret jobb" in life.town.shown("/malere/1001")
+    accept(life, case)
+    assert life.call("staff", ListMeters(conflicts=True)).items == []
+
+
+@pytest.mark.parametrize(("returned", "listed"), [(1234, []), (1800, [["old_meter_reading"]])])
+def test_another_reading_when_the_meter_is_returned_lists_the_job(life, returned, listed):
+    case = accept(life, on_paper(life, old_meter_reading=1234))
+    [duty] = case.duties
+    life.others.receive(AnswerDuty, case, duty_id=duty.duty_id, text="Levert", number=returned)
+    assert list(waiting(life).values()) == listed
+
+    life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=returned))
+    assert ([x.old_reading for x in billed(life, case)], waiting(life)) == ([returned], {})

@@ -12,8 +12,11 @@ from services.chassis.norway import Property
 
 MeterOutcome = Literal["new", "changed", "unchanged", "earlier", "ignored", "refused"]
 """`earlier`: the file has a later row for the meter. `ignored`: the register knows better."""
-MeterFactKind = Literal["imported", "corrected", "fitted", "removed"]
-"""The source of a fact: a row of a file, a member of staff, or the two halves of a swap."""
+MeterFactKind = Literal["imported", "disputed", "corrected", "fitted", "removed"]
+"""The source of a fact: a row of a file, a member of staff, or the two halves of a swap.
+
+`disputed` is an imported row that repeats a job which has since been undone or corrected.
+"""
 MeterWorkField = Literal[
     "old_meter_number", "old_meter_reading", "new_meter_number", "new_meter_reading", "done_on"
 ]
@@ -196,6 +199,8 @@ class MeterWork(Message):
 
     values: dict[MeterWorkField, str]
     """The fields that the caller may send, with their present values."""
+    returned_reading: float | None = None
+    """A different last reading that was given when the meter was returned."""
     version: str = ""
     """Send it as `seen`, so that a colleague's correction is not overwritten."""
     missing: list[MeterWorkField]

@@ -44,6 +44,7 @@ meters:
   confirm_reading: Confirm the last reading
   confirm_reading_help: The notice may have been sent before the work. Enter what the old meter showed when it was removed, so that the customer is billed correctly.
   early_reading: The reading may be from before the work, and is not confirmed. Check it, and save.
+  other_reading: When the meter was returned, {value} was given as its last reading. That differs from the notice. Enter the right one.
   send_reading: Send the reading
   send_number: Send the number
   line_missing: Billing lacks this job
@@ -56,6 +57,7 @@ meters:
   fact:
     imported: Imported
     corrected: Corrected
+    disputed: Import that repeats an undone job
     fitted: Reported as fitted
     removed: Reported as removed
   work:

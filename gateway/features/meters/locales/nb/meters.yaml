@@ -44,6 +44,7 @@ meters:
   confirm_reading: Bekreft siste avlesning
   confirm_reading_help: Meldingen kan være sendt før arbeidet. Skriv hva den gamle måleren viste da den ble tatt ned, så kunden blir fakturert riktig.
   early_reading: Avlesningen kan være fra før arbeidet, og er ikke bekreftet. Kontroller den, og lagre.
+  other_reading: Da måleren ble levert tilbake, ble {value} oppgitt som siste avlesning. Det er ikke det samme som i meldingen. Skriv den riktige.
   send_reading: Send avlesningen
   send_number: Send nummeret
   line_missing: Faktureringen mangler denne jobben
@@ -56,6 +57,7 @@ meters:
   fact:
     imported: Importert
     corrected: Rettet
+    disputed: Import som gjentar en angret jobb
     fitted: Meldt montert
     removed: Meldt nedtatt
   work:

@@ -44,6 +44,7 @@ meters:
   confirm_reading: Stadfest siste avlesing
   confirm_reading_help: Meldinga kan vere send før arbeidet. Skriv kva den gamle målaren viste då han vart teken ned, så kunden blir fakturert rett.
   early_reading: Avlesinga kan vere frå før arbeidet, og er ikkje stadfesta. Kontroller henne, og lagre.
+  other_reading: Då målaren vart levert tilbake, vart {value} oppgitt som siste avlesing. Det er ikkje det same som i meldinga. Skriv den rette.
   send_reading: Send avlesinga
   send_number: Send nummeret
   line_missing: Faktureringa manglar denne jobben
@@ -56,6 +57,7 @@ meters:
   fact:
     imported: Importert
     corrected: Retta
+    disputed: Import som gjentek ein angra jobb
     fitted: Meld montert
     removed: Meld nedteken
   work:

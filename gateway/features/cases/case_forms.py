@@ -205,6 +205,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),
     "annuller": (staff_cases.CancelRegistration, _reason),
     "apne-igjen": (endings.ReopenCase, _reason),
+    "angre-arbeid": (endings.UndoWorkReport, _reason),
     "angre-etterretning": (endings.ReopenNotice, _reason),
     "behandle-klage": (appeals.AdmitAppeal, _reason),
     "oversendelse": (appeals.PrepareAppeal, _appeal_letter),

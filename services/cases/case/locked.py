@@ -271,6 +271,7 @@ class LockedCase(VisibleCase):
             properties=[each.line for each in properties],
             cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
             parties=row.parties,
+            has_withheld=bool(row.withheld and not row.withheld.is_empty),
             duties_open=row.status in IN_FORCE and self.after_approval.duties_open,
             previous_firms=row.previous_firms,
             **facts,

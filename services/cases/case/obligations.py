@@ -25,7 +25,7 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
     status = case.row.status
     if status not in IN_FORCE:
         if before in IN_FORCE:
-            _drop_open(case)
+            drop_open(case)
         return
     if case.work_terms is None:
         return
@@ -70,7 +70,9 @@ def _add(case: GuardedCase, terms: DutyTerms, day: date) -> Duty:
     return duty
 
 
-def _drop_open(case: GuardedCase) -> None:
-    for duty in [each for each in case.after_approval.duties if each.answered_at is None]:
+def drop_open(case: GuardedCase, follows: str | None = None) -> None:
+    """Delete the unfulfilled obligations, or only those that follow one kind of step."""
+    unfulfilled = [each for each in case.after_approval.duties if each.answered_at is None]
+    for duty in [each for each in unfulfilled if follows in (None, each.terms.follows)]:
         case.work.session.delete(duty)
         case.after_approval.duties.remove(duty)

@@ -45,6 +45,10 @@ class Withheld(BaseModel):
     """Whether the client is among the answers."""
     passages: frozenset[str] = frozenset()
 
+    @property
+    def is_empty(self) -> bool:
+        return not (self.messages or self.answers or self.passages)
+
     def hides_answer(self, field: str, value: Any) -> bool:
         return value in self.answers.get(field, ())
 
@@ -69,7 +73,7 @@ class Withheld(BaseModel):
 
     def mask(self, view: View, language: Language) -> View:
         """Return a view without the withheld answers, and with a placeholder for withheld text."""
-        if not (self.messages or self.answers or self.passages):
+        if self.is_empty:
             return view
         fields = {name: self._masked(name, value, language) for name, value in view}
         return view.model_copy(update=fields | self._by_source(view, language))

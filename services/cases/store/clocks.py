@@ -22,6 +22,7 @@ from services.cases.domain.deadlines import (
 from services.cases.domain.transitions.base import Clock
 from services.cases.model import Case, CaseExtension, ClockInterval
 from services.chassis.db.work import Work
+from services.chassis.norway import end_of_day
 
 OWNERS: dict[Clock, Owner] = {
     "start": "utility",
@@ -78,7 +79,7 @@ def extend(work: Work, case: Case, rule: DeadlineRule, request: ExtendCase) -> d
             position=len(before) + 1,
             at=work.now,
             added=added,
-            until=ends,
+            until=end_of_day(request.until),
             reason=request.reason,
             special_circumstances=request.special_circumstances,
             notified_at=None if case.applicant.is_person else work.now,

@@ -22,7 +22,7 @@ def is_needed(work: Work, row: Document, case: CaseAccess) -> bool:
     content = letters.get_content(work.session, row)
     if person := content.get("addressee"):
         return [person["name"], *postal_lines(person["address"])] != _recipient(case)
-    return bool(content["recipient"] != _recipient(case))
+    return bool(content.get("recipient") != _recipient(case))
 
 
 def compose(work: Work, row: Document, case: CaseAccess) -> dict[str, Any]:

@@ -60,7 +60,10 @@ def enter(session: Session, **values: Any) -> int | None:
 
 
 def replace_newest(session: Session, case_id: str, kind: LetterKind, document_id: str) -> None:
-    """Mark the case's previous letter of this kind as replaced by `document_id`."""
+    """Mark the case's previous letter of this kind as replaced by `document_id`.
+
+    A person who was to get the earlier decision gets the corrected one too.
+    """
     earlier = (
         select(Document.id)
         .where(
@@ -72,11 +75,14 @@ def replace_newest(session: Session, case_id: str, kind: LetterKind, document_id
         .order_by(Document.created_at.desc())
         .limit(1)
     )
-    session.execute(
+    posting = session.scalar(
         update(Document)
         .where(Document.id == earlier.scalar_subquery())
         .values(replaced_by=document_id)
+        .returning(Document.posting)
     )
+    if kind == "decision" and posting in ("waiting", "sent"):  # also after a firm has taken over
+        session.execute(update(Document).filter_by(id=document_id).values(posting="waiting"))
 
 
 def lock_next(session: Session, now: datetime) -> tuple[LetterJob, Utility] | None:

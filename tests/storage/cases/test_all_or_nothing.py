@@ -47,6 +47,7 @@ from services.cases.contract.operations.endings import (
     ReopenCase,
     ReopenNotice,
     ReportStart,
+    UndoWorkReport,
 )
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.orders import PlaceOrder
@@ -194,6 +195,13 @@ def test_reopening_a_notice_is_atomic(careful: FaultInjectingDriver, driver: Dri
     case = driver.request(AcceptNotice(case_id=driver.assigned().case_id), CASEWORKER)
     reopening = ReopenNotice(case_id=case.case_id, reason=REASON)
     assert careful.request(reopening, CASEWORKER).status == "in_progress"
+
+
+@breaks("undo_work_report")
+def test_undoing_a_report_is_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
+    case = driver.request(ReportStart(case_id=driver.decided(outcome="approved").case_id), FIRM)
+    undoing = UndoWorkReport(case_id=case.case_id, reason=REASON)
+    assert careful.request(undoing, CASEWORKER).status == "approved"
 
 
 @breaks("answer_duty", "remind_of_duty")

@@ -48,6 +48,7 @@ from services.cases.contract.operations.endings import (
     ReopenCase,
     ReopenNotice,
     ReportStart,
+    UndoWorkReport,
 )
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.orders import PlaceOrder
@@ -87,6 +88,7 @@ REASONED: dict[str, type[Request[CaseView]]] = {
     "withdraw_letter": WithdrawLetter,
     "reopen": ReopenCase,
     "reopen_notice": ReopenNotice,
+    "undo_work_report": UndoWorkReport,
 }
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
 from services.cases.contract.operations.catalogue import GetCaseType
@@ -153,3 +155,14 @@ def test_undoing_a_letters_posting_after_the_reply_restores_the_earlier_day(life
 
     life.town.post("/brev-til-post", {"go": "waiting", "document_ids": ids})
     assert others.reload(case).deemed_at == first
+
+
+def test_an_extension_to_a_holiday_moves_the_day_no_further_than_the_letter_says(life):
+    others, maundy_thursday = life.others, date(2027, 3, 25)
+    case = others.register("UTSL")
+    others.call(AssignCase(case_id=case.case_id))
+    why = {"reason": "Motstridende interesser", "special_circumstances": True}
+    others.call(ExtendCase(case_id=case.case_id, until=maundy_thursday, **why))
+    others.post()
+
+    assert others.reload(case).deemed_at == end_of_day(maundy_thursday)

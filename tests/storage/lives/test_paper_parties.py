@@ -2,21 +2,29 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
-from services.cases.contract.operations.endings import CloseCase
+from services.cases.contract.operations.completion import DeliverCompletion
+from services.cases.contract.operations.corrected_decisions import CorrectDecision
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
+from services.cases.contract.operations.endings import CloseCase, ReportStart
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.sent_letters import WithdrawLetter
+from services.cases.contract.operations.staff_cases import CorrectRegistration
 from services.documents.contract.operations import CompleteUpload, ShieldDocument, StartUpload
 from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.parts import part_key
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store.files import objects
 from tests.storage.lives.other_cases import TO
+from tests.storage.lives.test_letters_to_post import windows
 from tests.storage.lives.test_paper_appeals import appeal
-from tests.storage.lives.test_paper_cases import SHIELD, charges, register_on_page
+from tests.storage.lives.test_paper_cases import NAME_ONLY, SHIELD, ask, charges, register_on_page
 from tests.storage.lives.town import ORGNRS
 from tests.support.inputs.pdf import pdf_tall_report
 
@@ -122,3 +130,58 @@ def test_a_notice_that_is_closed_unaccepted_says_so_and_is_free(life):
     [letter] = life.others.unposted()
     assert "uten å godta meldingen" in life.town.read(letter)
     assert [x for x in charges(life) if x.case_number == case.number] == []
+
+
+def test_mail_to_the_firm_quotes_nothing_from_a_shielded_case(life):
+    others, case = life.others, life.others.register("SAN")
+    ask(others, case)
+    others.call(ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD))
+    transfer(life, case)
+    others.call(WithdrawLetter(case_id=case.case_id, reason="Hemmelig grunn"))
+
+    sent = f"SELECT message, values FROM delivery WHERE case_id = '{case.case_id}'"  # noqa: S608 - our own id
+    mails = str(life.town.portal.sql("notify", sent))
+    assert "items_waived" in mails
+    shown = mails + life.town.shown(f"/saker/{case.case_id}", "b")
+    assert re.findall("Hvor går ledningen|Hemmelig grunn", shown) == []
+
+
+def test_a_correction_stops_an_approver_who_has_not_seen_it(life):
+    others, on = life.others, {"case_id": life.others.register("SAN").case_id}
+    others.call(AssignCase(**on))
+    seen = others.call(ProposeDecision(**on, outcome="approved", text="Vurdert")).updated_at
+    others.call(CorrectRegistration(**on, **NAME_ONLY))
+
+    with pytest.raises(RemoteRefusal, match="CaseChanged"):
+        life.call("approver", DecideCase(**on, seen=seen))
+
+
+def test_a_decision_that_is_corrected_after_a_transfer_is_posted_to_the_person(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    transfer(life, case)
+    correction = CorrectDecision(case_id=case.case_id, text="Vurdert på nytt", reason="Skrivefeil")
+    others.call(correction, "approver")
+
+    [letter] = [x for x in others.unposted() if x.letter == "decision"]
+    assert "Vurdert på nytt" in life.town.read(letter)
+    assert windows(life, [letter])[0][0] == TO["name"]
+    others.post()
+    assert not others.reload(case).awaits_notice
+
+
+def test_staff_undo_a_completion_and_a_start_that_were_registered_by_mistake(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    others.receive(ReportStart, case)
+    others.receive(DeliverCompletion, case)
+    others.post()
+
+    for status in ("under_construction", "approved"):
+        assert "angre-arbeid" in life.town.get("staff", f"/saker/{case.case_id}").text
+        life.town.post(f"/saker/{case.case_id}/angre-arbeid", {"reason": "Feil sak"})
+        undone = others.reload(case)
+        assert (undone.status, undone.due_at, undone.checklist.completed_on) == (status, None, None)
+    assert (undone.started_at, undone.lapses_at) == (None, case.lapses_at)
+    assert case.lapses_at
+    assert "Feil sak" in life.town.read(others.unposted()[0])

@@ -139,13 +139,14 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     case = data.case
     main = main_action(case, caller.actor)
     replies = case.sequence if case.status == "supplemented" else 0
+    corrections = sum(entry.action == "correct_registration" for entry in data.timeline)
     return {
         **data.values,
         "targets": targets_of(case, data.type, data.documents or []),
         "may_write": caller.actor.has(*WRITERS),
         "main": main,
         "photo_distances": photo_distances(case),
-        "signature": f"{case.status}-{replies}-{main.name if main else ''}",
+        "signature": f"{case.status}-{replies + corrections}-{main.name if main else ''}",
         "next_step": next_step(case, caller.actor),
         "due_on": _due_on(data).isoformat(),
         "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import completion_letter, on_behalf, records, step_records
+from services.cases.case import completion_letter, on_behalf, records, step_records, work_reports
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
@@ -252,6 +252,7 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     ensure_day_of_work(completed_on, reported_on, case.row.begun_at, "completed_on")
     row, terms = case.row, case.work_terms
     facts = {"completed_on": completed_on.isoformat(), "reason": request.text}
+    facts |= work_reports.before(case)
     row.completed_on, row.lapses_at = completed_on, None
     case.apply("deliver_completion", facts=facts)
     if request.orders == "cancel":

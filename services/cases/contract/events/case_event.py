@@ -54,6 +54,8 @@ class CaseEvent(Event):
     """Each property's municipality, gnr, bnr, fnr and snr: `4601-164/123/0/4`."""
     parties: dict[str, PartyRight] = {}
     """Access rights of the other firms currently on the case, by firm id."""
+    has_withheld: bool = False
+    """Whether any text of the case is shielded from firms, so that mail must quote none."""
     duties_open: bool = False
     """Whether the firm has open permit obligations, for which it may still upload files."""
     previous_firms: list[str] = Field(
@@ -73,6 +75,7 @@ class CaseEvent(Event):
             "addressee",
             "cadastral_numbers",
             "customer",
+            "has_withheld",
             "own_reference",
             "record",
             "steps",

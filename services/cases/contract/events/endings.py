@@ -33,4 +33,6 @@ class CaseReopened(CaseEvent):
     reason: str
     acceptance_undone: bool = False
     """Whether a notice's acceptance no longer applies, so that the work may not start."""
+    report_undone: bool = False
+    """Whether only a report of the work's start or completion was undone."""
     fee_credited: bool = False

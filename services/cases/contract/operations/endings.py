@@ -67,6 +67,17 @@ class ReopenNotice(StaffMove):
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
+class UndoWorkReport(StaffMove):
+    """Undo a mistaken report of completion or, if there is none, of the start of the work.
+
+    Delivered documentation remains, and orders that the report cancelled stay cancelled.
+    """
+
+    action = "undo_work_report"
+
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+
+
 class ReportStart(ApplicantRequest, FirmMove):
     """Report that the work has started, so that the approval does not lapse."""
 

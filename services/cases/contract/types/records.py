@@ -60,6 +60,7 @@ RecordSubject = Literal[
     "withdraw",
     "close",
     "close_unaccepted",
+    "undo_work_report",
     "reopen",
     "lapse",
     "appeal",

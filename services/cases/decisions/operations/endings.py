@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.appeals.steps import resume_on_appealed_case
-from services.cases.case import completion_letter, on_behalf, records
+from services.cases.case import completion_letter, on_behalf, records, work_reports
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
@@ -19,6 +19,7 @@ from services.cases.contract.operations.endings import (
     ReopenCase,
     ReopenNotice,
     ReportStart,
+    UndoWorkReport,
 )
 from services.cases.contract.types.case import CaseView
 from services.cases.domain.deadlines import FAR_AHEAD, local_day
@@ -162,9 +163,20 @@ def report_start(request: ReportStart, work: Work) -> CaseView:
     reported_on = local_day(case.received_at)
     started_on = request.started_on or reported_on
     ensure_day_of_work(started_on, reported_on, case.row.begun_at, "started_on")
-    case.apply("report_start", facts={"started_on": started_on.isoformat()})
+    case.apply(
+        "report_start", facts={"started_on": started_on.isoformat(), **work_reports.before(case)}
+    )
     case.row.started_at, case.row.lapses_at = start_of_day(started_on), None
     case.emit(WorkStarted)
+    return case.view()
+
+
+def undo_work_report(request: UndoWorkReport, work: Work) -> CaseView:
+    """Raises CaseNotFound, RoleMissing, ActionNotOpen."""
+    case = LockedCase.load(work, request.case_id)
+    work_reports.undo(case, request.reason)
+    record = records.of_step(case.last_step)
+    case.emit(CaseReopened, reason=request.reason, report_undone=True, record=record)
     return case.view()
 
 

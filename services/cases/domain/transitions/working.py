@@ -99,6 +99,19 @@ WORKING: tuple[Transition, ...] = (
         "DocumentationReturned",
         guards=("handles_cases",),
     ),
+    *(
+        Transition(
+            "undo_work_report",
+            tuple(each for each in BUILDING if each != status),
+            status,
+            "staff",
+            "CaseReopened",
+            guards=("handles_cases",),
+            outcome=status,
+            optional=True,
+        )
+        for status in TO_BE_BUILT
+    ),
     DELIVER_DOCUMENTATION,
     replace(DELIVER_DOCUMENTATION, sources=("completion_reported",), optional=True),
     Transition(

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from services.documents.contract.types import Shield, ShieldScope
 from services.documents.journal.generated_text import GeneratedText
 from services.documents.journal.rules import names_file
-from services.documents.model import Document, LetterJob, RecordSheet, Shielding
+from services.documents.model import CaseAccess, Document, LetterJob, RecordSheet, Shielding
 from services.documents.store.access import shown_to_firms
 
 
@@ -112,12 +112,16 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
 def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
     """Return the `sources` and `passages` of the entries that staff have shielded from firms.
 
-    They include the entries of a person whose application is shielded, and a letter's versions.
+    They include the entries and later outcomes of a shielded person's case, and letters' versions.
     A passage is no secret if a letter that firms can open has it too, such as a standard text.
     """
     from_firms = Shielding.scope == "party"
+    had_person = exists().where(
+        CaseAccess.case_id == case_id, CaseAccess.private_party.is_not(None)
+    )
     own = _shielded(from_firms, ~Shielding.along, ~Shielding.widened) | (
-        Document.private_party & _shielded(from_firms)
+        (Document.private_party | (had_person & (Document.record == "outcome")))
+        & _shielded(from_firms)
     )
     entries = _generated(session, case_id, own & Document.journal_type.in_(("I", "U")))
     letters = _generated(session, case_id, _shielded(from_firms)).values() if entries else ()

@@ -53,6 +53,7 @@ def reason(event: _WithReason, _: Language) -> Words:
 def reopened(event: endings.CaseReopened, language: Language) -> Words:
     """Return the reason for reopening, and whether the case will be decided again."""
     now = "reopened.anew" if event.status == "in_progress" else "reopened.as_before"
+    now = "reopened.report_undone" if event.report_undone else now
     sentences = [word("reopened.not_accepted" if event.acceptance_undone else now, language)]
     if event.fee_credited:
         sentences.append(word("reopened.credited", language))

@@ -27,7 +27,7 @@ from services.chassis.i18n import Language
 from services.notify.delivery import enqueue, links
 from services.notify.delivery.inbound import receipts
 from services.notify.delivery.messages.case_values import Words
-from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, message
+from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, message, word
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
@@ -72,6 +72,10 @@ SILENT_EVENTS = (
 )
 """Case events that only update the read model and cause no notification."""
 EVENTS: tuple[type[CaseEvent], ...] = (*SILENT_EVENTS, OwnerLinkIssued, *_NOTIFICATIONS_BY_EVENT)
+
+
+QUOTED = frozenset({"reason", "items", "parts"})
+"""The template values that quote what someone wrote on the case."""
 
 
 def on_case_event(event: CaseEvent, work: Work) -> None:
@@ -173,6 +177,9 @@ def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> No
             "link": page(_about(event, to_staff=to_staff)),
         }
         own: Words = notification.values(event, language)
+        if event.has_withheld and not to_staff:
+            elsewhere = word("see_case", language)
+            own = {name: elsewhere if x and name in QUOTED else x for name, x in own.items()}
         return {**{name: common[name] for name in named if name in common}, **job, **own}
 
     enqueue.queue_message(

@@ -9,6 +9,7 @@ objections:
     other: See {count} differences
   blocked_by: "Cause: {kind}"
   reopen_words: The notice is processed again, and the applicant is notified. Any fee is credited, and pending orders are cancelled.
+  undo_report_words: The latest report of start or completion no longer applies, and the applicant is notified. Delivered documentation remains.
   kind:
     opinion_answered: Opinion given
     opinion_open: Waiting for an opinion
@@ -23,8 +24,10 @@ field:
   survey_pending: The survey has not been compared with the permit yet. Wait a moment, or confirm.
   difference_unexplained: The applicant has not explained the difference in the survey. Say why it is acceptable, or return the survey.
 action:
+  undo_work_report: Cancel the report of start or completion
   reopen_notice: Undo the acceptance
 timeline:
+  undo_work_report: The report on the work was cancelled
   reopen_notice: Acceptance undone
 reason:
   nothing_to_undo: The notice has not been accepted, or the work has started.

@@ -9,6 +9,7 @@ objections:
     other: Se {count} avvik
   blocked_by: "Årsak: {kind}"
   reopen_words: Meldingen behandles på nytt, og søkeren får beskjed. Et gebyr krediteres, og bestillinger som venter, avbestilles.
+  undo_report_words: Den siste meldingen om oppstart eller ferdig arbeid gjelder ikke lenger, og søkeren får beskjed. Levert dokumentasjon blir liggende.
   kind:
     opinion_answered: Uttalelse er gitt
     opinion_open: Venter på uttalelse
@@ -23,8 +24,10 @@ field:
   survey_pending: Innmålingen er ikke sammenlignet med tillatelsen ennå. Vent litt, eller bekreft.
   difference_unexplained: Søkeren har ikke forklart avviket i innmålingen. Skriv hvorfor det kan godtas, eller send innmålingen tilbake.
 action:
+  undo_work_report: Annuller meldingen om oppstart eller ferdig arbeid
   reopen_notice: Angre og åpne meldingen igjen
 timeline:
+  undo_work_report: Meldingen om arbeidet er annullert
   reopen_notice: Meldingen er ikke lenger tatt til etterretning
 reason:
   nothing_to_undo: Meldingen er ikke tatt til etterretning, eller arbeidet er startet.

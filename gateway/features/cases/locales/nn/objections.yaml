@@ -9,6 +9,7 @@ objections:
     other: Sjå {count} avvik
   blocked_by: "Årsak: {kind}"
   reopen_words: Meldinga blir behandla på nytt, og søkjaren får melding. Eit gebyr blir kreditert, og bestillingar som ventar, blir avbestilte.
+  undo_report_words: Den siste meldinga om oppstart eller ferdig arbeid gjeld ikkje lenger, og søkjaren får melding. Levert dokumentasjon blir liggjande.
   kind:
     opinion_answered: Uttale er gitt
     opinion_open: Ventar på uttale
@@ -23,8 +24,10 @@ field:
   survey_pending: Innmålinga er ikkje samanlikna med løyvet enno. Vent litt, eller stadfest.
   difference_unexplained: Søkjaren har ikkje forklart avviket i innmålinga. Skriv kvifor det kan godtakast, eller send innmålinga tilbake.
 action:
+  undo_work_report: Annuller meldinga om oppstart eller ferdig arbeid
   reopen_notice: Angre og opne meldinga att
 timeline:
+  undo_work_report: Meldinga om arbeidet er annullert
   reopen_notice: Meldinga er ikkje lenger teken til etterretning
 reason:
   nothing_to_undo: Meldinga er ikkje teken til etterretning, eller arbeidet er starta.

@@ -35,6 +35,7 @@ by_post:
     return_documentation: We cannot approve the documentation yet. Correct what is listed below, and send it to us by {day}.
     close: We have closed the case.
     close_unaccepted: We have closed the case without accepting the notice. This letter does not allow the work to start. If it is to be done, you must send a new notice.
+    undo_work_report: "We have cancelled the report that the work was started or completed. Report it again when the time comes. The reason is:"
     reopen: "We have reopened the case. The reason is:"
     reopen_notice: "Our answer to the notice no longer applies, and we are handling it again. Do not start the work until you have a new answer. The reason is:"
     admit_appeal: The appeal came after the deadline, but we will consider it (Public Administration Act section 31).

@@ -47,6 +47,7 @@ record:
     withdraw: The case is withdrawn
     close: The case is closed
     close_unaccepted: The case is closed, and the notice is not accepted
+    undo_work_report: The report on the work is cancelled
     reopen_notice: The notice has been reopened
     reopen: The case is reopened
     lapse: The permit has lapsed

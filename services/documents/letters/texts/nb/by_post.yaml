@@ -35,6 +35,7 @@ by_post:
     return_documentation: Vi kan ikke godkjenne dokumentasjonen ennå. Rett det som står nedenfor, og send det til oss senest {day}.
     close: Vi har avsluttet saken.
     close_unaccepted: Vi har avsluttet saken uten å godta meldingen. Dette brevet gir ikke rett til å starte arbeidet. Skal det gjøres, må dere sende en ny melding.
+    undo_work_report: "Vi har annullert meldingen om oppstart eller ferdig arbeid. Si fra til oss på nytt når det er aktuelt. Grunnen er:"
     reopen: "Vi har åpnet saken igjen. Grunnen er:"
     reopen_notice: "Svaret vårt på meldingen gjelder ikke lenger, og vi behandler den på nytt. Vent med arbeidet til dere får nytt svar. Grunnen er:"
     admit_appeal: Klagen kom etter fristen, men vi behandler den likevel (forvaltningsloven § 31).

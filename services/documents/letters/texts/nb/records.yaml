@@ -47,6 +47,7 @@ record:
     withdraw: Saken er trukket
     close: Saken er avsluttet
     close_unaccepted: Saken er avsluttet, og meldingen er ikke godtatt
+    undo_work_report: Meldingen om arbeidet er annullert
     reopen_notice: Meldingen er åpnet igjen
     reopen: Saken er gjenåpnet
     lapse: Tillatelsen har falt bort

@@ -35,6 +35,7 @@ by_post:
     return_documentation: Vi kan ikkje godkjenne dokumentasjonen enno. Rett det som står nedanfor, og send det til oss seinast {day}.
     close: Vi har avslutta saka.
     close_unaccepted: Vi har avslutta saka utan å godta meldinga. Dette brevet gir ikkje rett til å starte arbeidet. Skal det gjerast, må de sende ei ny melding.
+    undo_work_report: "Vi har annullert meldinga om oppstart eller ferdig arbeid. Sei frå til oss på nytt når det er aktuelt. Grunnen er:"
     reopen: "Vi har opna saka att. Grunnen er:"
     reopen_notice: "Svaret vårt på meldinga gjeld ikkje lenger, og vi behandlar henne på nytt. Vent med arbeidet til de får nytt svar. Grunnen er:"
     admit_appeal: Klaga kom etter fristen, men vi behandlar henne likevel (forvaltningslova § 31).

@@ -47,6 +47,7 @@ record:
     withdraw: Saka er trekt
     close: Saka er avslutta
     close_unaccepted: Saka er avslutta, og meldinga er ikkje godteken
+    undo_work_report: Meldinga om arbeidet er annullert
     reopen_notice: Meldinga er opna att
     reopen: Saka er opna att
     lapse: Løyvet har falle bort

@@ -13,8 +13,10 @@ appeal_step:
 completeness:
   free: The firm submitted this without being asked.
   own_case: "This is a separate case: {kind}, {number}."
+see_case: (See the case in the portal.)
 reopened:
   anew: It will be processed again.
   not_accepted: "The notice is no longer accepted, and the letters that say so do not apply. Do not start work until you have a new answer. If the notice should not be processed, you can withdraw it."
   credited: "The fee has been credited."
   as_before: It has returned to the status it had before it was closed.
+  report_undone: The report that the work was started or completed has been cancelled. Report it again when the time comes.

@@ -13,8 +13,10 @@ appeal_step:
 completeness:
   free: "Foretaket sendte dette av eget tiltak."
   own_case: "Det er en egen sak: {kind}, {number}."
+see_case: (Se saken i portalen.)
 reopened:
   anew: "Den blir behandlet på nytt."
   not_accepted: "Meldingen er ikke lenger tatt til etterretning, og brevene om det gjelder ikke. Ikke start arbeid før du har fått nytt svar. Skal meldingen ikke behandles, kan du trekke den."
   credited: "Gebyret er kreditert."
   as_before: "Den er som før den ble avsluttet."
+  report_undone: Meldingen om oppstart eller ferdig arbeid er annullert. Meld fra på nytt når det er aktuelt.

@@ -13,8 +13,10 @@ appeal_step:
 completeness:
   free: "Føretaket sende dette av eige tiltak."
   own_case: "Det er ei eiga sak: {kind}, {number}."
+see_case: (Sjå saka i portalen.)
 reopened:
   anew: "Ho blir handsama på nytt."
   not_accepted: "Meldinga er ikkje lenger teken til etterretning, og breva om det gjeld ikkje. Ikkje start arbeid før du har fått nytt svar. Skal meldinga ikkje handsamast, kan du trekkje henne."
   credited: "Gebyret er kreditert."
   as_before: "Ho er som før ho vart avslutta."
+  report_undone: Meldinga om oppstart eller ferdig arbeid er annullert. Meld frå på nytt når det er aktuelt.

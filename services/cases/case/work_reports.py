@@ -1,0 +1,32 @@
+"""Undoing a report that a case's work has started or is completed."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from services.cases.case import obligations
+from services.cases.case.locked import LockedCase
+from services.cases.domain.transitions.base import APPROVED, TO_BE_BUILT
+from services.cases.store import cases
+
+REPORTS = ("report_start", "deliver_completion")
+LAPSE = "lapse_ended"
+
+
+def before(case: LockedCase) -> dict[str, str]:
+    """Return the facts that a report must record, so that `undo` can restore what it ends."""
+    return {LAPSE: case.row.lapses_at.isoformat()} if case.row.lapses_at else {}
+
+
+def undo(case: LockedCase, reason: str) -> None:
+    """Return the case to its status before the latest report. Raises as `LockedCase.apply` does."""
+    row, history = case.row, cases.list_history(case.work.session, case.row.id)[::-1]
+    earlier = APPROVED if row.status == "under_construction" else TO_BE_BUILT
+    status = next((each.status for each in history if each.status in earlier), "approved")
+    case.apply("undo_work_report", outcome=status, facts={"reason": reason})
+    row.completed_on = row.reminded_at = None
+    obligations.drop_open(case, follows="completion")
+    if status in APPROVED:
+        since = [each for each in history if row.decided_at is None or each.at >= row.decided_at]
+        ended = [x.facts[LAPSE] for x in since if x.action in REPORTS and LAPSE in x.facts]
+        row.started_at, row.lapses_at = None, datetime.fromisoformat(ended[0]) if ended else None

@@ -40,9 +40,10 @@ async def show_layers(request: Request, caller: Reader) -> Response:
 
 
 def _metres_from(centre: MapCentre, bounds: Bounds) -> float:
+    """Return the distance to the layer's furthest side."""
     west, south, east, north = bounds
-    nearest = min(max(centre.lon, west), east), min(max(centre.lat, south), north)
-    return distance((centre.lon, centre.lat), nearest)
+    sides = (west, centre.lat), (east, centre.lat), (centre.lon, south), (centre.lon, north)
+    return max(distance((centre.lon, centre.lat), each) for each in sides)
 
 
 @router.get("/kartlag/fil")

@@ -70,7 +70,7 @@ class Import:
             self.facts.append(last)
             return
         stored = {each[:-1] for each in known}  # whenever it was recorded
-        if last.kind == "imported" and any(each.kind == "corrected" for each in known):
+        if last.kind == "imported" and any(each.is_correction for each in known):
             rows = [each for each in rows if each[:-1] not in stored]  # staff have seen the others
         elif known and not earlier and known[-1][:-1] == last[:-1]:
             rows = []

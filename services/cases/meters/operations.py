@@ -42,7 +42,7 @@ from services.cases.contract.types.meters import (
     meter_key,
 )
 from services.cases.domain.deadlines import local_day
-from services.cases.meters import meter_work, register, store, views
+from services.cases.meters import billing, meter_work, register, store, views
 from services.cases.meters.importing import Import
 from services.cases.meters.model import MeterFact, MeterJob, MeterLookup, MeterSwap
 from services.cases.meters.rows import RowReader
@@ -166,6 +166,8 @@ def dismiss_meter_job(request: DismissMeterJob, work: Work) -> CaseView:
     job = work.session.get(MeterJob, case.row.id)
     if job is None or not job.is_waiting:
         raise ActionNotOpen(action="dismiss_meter_job", status=case.row.status, reason="status")
+    if not job.repeats:  # it has a line if only its reading was disputed
+        billing.set_line(work, case.row, job, None)
     job.is_waiting = False
     case.note("dismiss_meter_job", {}, internal=True)
     return case.view()

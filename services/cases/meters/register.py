@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from typing import Any, cast
+from typing import Any
 
 from sqlalchemy import (
     ARRAY,
@@ -38,6 +38,10 @@ _STORED = (
     "removed_on",
     "recorded_on",
 )
+_DISPUTED: dict[MeterFactKind, MeterFactKind] = {
+    "imported": "disputed",
+    "corrected": "disputed_correction",
+}
 _COLUMNS = [MeterFact.__table__.c[name] for name in _STORED]
 _ADD = text("""
 INSERT INTO meter_fact (utility, case_number, key, number, kind, kommunenr, plot, fnr, snr, address,
@@ -118,16 +122,20 @@ def withdraw(session: Session, utility: str, keys: Collection[str], *which: Any)
 
 
 def mark_repeats(session: Session, utility: str, job: Sequence[Fact], *, disputed: bool) -> None:
-    """Mark or unmark the imported rows that say what a job's facts do. Call `refresh` afterwards.
+    """Mark or unmark the rows and corrections that say what a job's facts do. Then call `refresh`.
 
     They may have come from the job's own billing line, or be true anyway; only staff can tell.
     """
-    before, after = ("imported", "disputed") if disputed else ("disputed", "imported")
+    kinds = _DISPUTED if disputed else {after: before for before, after in _DISPUTED.items()}
     for fact in job:
-        rows = select(MeterFact).filter_by(utility=utility, key=fact.key, kind=before)
+        rows = (
+            select(MeterFact)
+            .filter_by(utility=utility, key=fact.key)
+            .where(MeterFact.kind.in_(kinds))
+        )
         for row in session.scalars(rows.filter_by(removed_on=fact.removed_on)).all():
             if fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields)):
-                row.kind = cast("MeterFactKind", after)
+                row.kind = kinds[row.kind]
     session.flush()
 
 

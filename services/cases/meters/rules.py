@@ -68,6 +68,14 @@ class Fact(NamedTuple):
         return self.removed_on or self.read_on
 
     @property
+    def is_disputed(self) -> bool:
+        return self.kind in ("disputed", "disputed_correction")
+
+    @property
+    def is_correction(self) -> bool:
+        return self.kind in ("corrected", "disputed_correction")
+
+    @property
     def is_from_case(self) -> bool:
         return self.kind in ("fitted", "removed")
 
@@ -99,7 +107,7 @@ def derive(facts: Sequence[Fact]) -> Meter:
             x.number,
             x.place,
             x.removed_on,
-            x.kind == "disputed",
+            x.is_disputed,
             x.reading,
             read_on,
             not x.is_from_case,
@@ -128,7 +136,7 @@ def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, int, object, Fact]]:
             yield fact.day or date.min, 0, repr(fact[:-1]), fact
         else:
             latest = max(latest, fact.day or latest)
-            yield fact.day or latest, 2 if fact.kind == "corrected" else 1, position, fact
+            yield fact.day or latest, 2 if fact.is_correction else 1, position, fact
 
 
 def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:
@@ -147,7 +155,7 @@ def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:
 
 
 def _after(meter: Meter | None, fact: Fact) -> Meter:
-    stated = Meter(fact.key, fact.number, fact.place, fact.removed_on, fact.kind == "disputed")
+    stated = Meter(fact.key, fact.number, fact.place, fact.removed_on, fact.is_disputed)
     if meter is None:
         return stated
     is_here = meter.place.may_be(fact.place)
@@ -156,7 +164,7 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
         is_read_since = meter.removed_on and fact.read_on and fact.read_on > meter.removed_on
         is_removal = fact.removed_on and not meter.removed_on
         is_disputed = (meter.has_conflict or (is_read_since and not fact.removed_on)) and is_here
-        is_disputed = is_disputed and fact.kind != "corrected" and not is_removal
+        is_disputed = is_disputed and not fact.is_correction and not is_removal
         return stated._replace(
             number=max(fact.number, meter.number, key=len),  # a spreadsheet drops leading zeros
             has_conflict=stated.has_conflict or bool(is_disputed),

@@ -24,6 +24,7 @@ from services.cases.contract.operations.meters import (
     CorrectMeter,
     DismissMeterJob,
     ExportMeterSwaps,
+    GetMeter,
     GetMeterOverview,
     ListMeters,
     ListMeterSwaps,
@@ -338,3 +339,23 @@ def test_another_reading_when_the_meter_is_returned_lists_the_job(life, returned
 
     life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=returned))
     assert ([x.old_reading for x in billed(life, case)], waiting(life)) == ([returned], {})
+
+
+def test_dismissing_a_job_with_two_readings_reverses_its_line(life):
+    case = accept(life, on_paper(life))
+    life.others.receive(AnswerDuty, case, duty_id=case.duties[0].duty_id, text="Levert", number=9)
+    life.others.call(DismissMeterJob(case_id=case.case_id))
+
+    assert (billed(life, case), waiting(life)) == ([], {})
+
+
+def test_a_corrected_meter_of_an_undone_job_is_listed_until_it_is_accepted_again(life):
+    case = accept(life, on_paper(life))
+    life.call("staff", CorrectMeter(number="1001", address=f"{PLACE['address']} H0201"))
+
+    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
+    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1001"]
+    accept(life, case)
+    history = life.call("staff", GetMeter(number="1001"))
+    assert {x.kind for x in history.facts} == {"fitted", "corrected"}
+    assert not history.meter.has_conflict

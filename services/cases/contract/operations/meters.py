@@ -130,7 +130,7 @@ class ReportMeterWork(Edit[CaseView]):
 
 
 class DismissMeterJob(Command[CaseView]):
-    """Take a job off the list without a line for billing. Raises CaseNotFound, ActionNotOpen."""
+    """Take a job off the list, and reverse any line. Raises CaseNotFound, ActionNotOpen."""
 
     access = staff(*EDITOR_ROLES)
 

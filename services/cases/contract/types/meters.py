@@ -12,10 +12,12 @@ from services.chassis.norway import Property
 
 MeterOutcome = Literal["new", "changed", "unchanged", "earlier", "ignored", "refused"]
 """`earlier`: the file has a later row for the meter. `ignored`: the register knows better."""
-MeterFactKind = Literal["imported", "disputed", "corrected", "fitted", "removed"]
+MeterFactKind = Literal[
+    "imported", "disputed", "corrected", "disputed_correction", "fitted", "removed"
+]
 """The source of a fact: a row of a file, a member of staff, or the two halves of a swap.
 
-`disputed` is an imported row that repeats a job which has since been undone or corrected.
+A disputed row or correction repeats a job which has since been undone or corrected.
 """
 MeterWorkField = Literal[
     "old_meter_number", "old_meter_reading", "new_meter_number", "new_meter_reading", "done_on"

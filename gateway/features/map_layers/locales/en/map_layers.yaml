@@ -13,7 +13,7 @@ layers:
   imported: 'Objects from {file}: {objects}.'
   skipped: 'Left out because they have another shape: {objects}.'
   only_uploaded: A WMS yields only pictures. Only areas from an uploaded file can trigger questions in a form.
-  far_away: The layer is {km} km from the utility. Check that the file names the right coordinate system and UTM zone.
+  far_away: The layer has objects {km} km from the utility. Check that each table names the right coordinate system and UTM zone.
   in_forms: 'A yes/no question in a form can be answered from this layer. Code in YAML: {code}'
   remove: Remove
   do_remove: Remove the layer

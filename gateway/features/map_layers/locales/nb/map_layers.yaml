@@ -13,7 +13,7 @@ layers:
   imported: 'Objekter fra {file}: {objects}.'
   skipped: 'Utelatt fordi de har en annen form: {objects}.'
   only_uploaded: En WMS gir bare bilder. Bare områder fra en opplastet fil kan utløse spørsmål i et skjema.
-  far_away: Laget ligger {km} km fra vannverket. Sjekk at filen er merket med riktig koordinatsystem og UTM-sone.
+  far_away: Laget har objekter {km} km fra vannverket. Sjekk at hver tabell er merket med riktig koordinatsystem og UTM-sone.
   in_forms: 'Et ja/nei-spørsmål i et skjema kan besvares fra dette laget. Kode i YAML: {code}'
   remove: Fjern
   do_remove: Fjern laget

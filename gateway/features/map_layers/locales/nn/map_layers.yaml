@@ -13,7 +13,7 @@ layers:
   imported: 'Objekt frå {file}: {objects}.'
   skipped: 'Utelatne fordi dei har ei anna form: {objects}.'
   only_uploaded: Ein WMS gir berre bilete. Berre område frå ei opplasta fil kan utløyse spørsmål i eit skjema.
-  far_away: Laget ligg {km} km frå vassverket. Sjekk at fila er merkt med rett koordinatsystem og UTM-sone.
+  far_away: Laget har objekt {km} km frå vassverket. Sjekk at kvar tabell er merkt med rett koordinatsystem og UTM-sone.
   in_forms: 'Eit ja/nei-spørsmål i eit skjema kan få svar frå dette laget. Kode i YAML: {code}'
   remove: Fjern
   do_remove: Fjern laget

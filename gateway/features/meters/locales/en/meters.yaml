@@ -58,6 +58,7 @@ meters:
     imported: Imported
     corrected: Corrected
     disputed: Import that repeats an undone job
+    disputed_correction: Correction that rests on an undone job
     fitted: Reported as fitted
     removed: Reported as removed
   work:

@@ -58,6 +58,7 @@ meters:
     imported: Importert
     corrected: Rettet
     disputed: Import som gjentar en angret jobb
+    disputed_correction: Retting som bygger på en angret jobb
     fitted: Meldt montert
     removed: Meldt nedtatt
   work:

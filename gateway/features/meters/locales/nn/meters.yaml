@@ -58,6 +58,7 @@ meters:
     imported: Importert
     corrected: Retta
     disputed: Import som gjentek ein angra jobb
+    disputed_correction: Retting som byggjer på ein angra jobb
     fitted: Meld montert
     removed: Meld nedteken
   work:

@@ -14,8 +14,8 @@ from tests.unit.gateway.people import SIGRID, by_cookie
 pytestmark = pytest.mark.anyio
 
 
-@pytest.mark.parametrize(("west", "is_questioned"), [(5.2, False), (11.2, True)])
-async def test_a_layer_in_the_next_utm_zone_is_questioned(staff_client, bus, west, is_questioned):
+@pytest.mark.parametrize(("east", "is_questioned"), [(5.4, False), (11.4, True)])
+async def test_a_table_in_the_next_utm_zone_is_questioned(staff_client, bus, east, is_questioned):
     names = {"utility": "fjordby", "name": "Fjordby", "short_name": "F", "duty_phone": "110"}
     utility = UtilityView(**names, centre=MapCentre(lat=60.4, lon=5.3))
     bus.answer(ListUtilities, Utilities(items=[utility]))
@@ -26,7 +26,7 @@ async def test_a_layer_in_the_next_utm_zone_is_questioned(staff_client, bus, wes
         source="file",
         objects=1,
         skipped=0,
-        bounds=(west, 60.3, west + 0.2, 60.5),
+        bounds=(5.2, 60.3, east, 60.5),
         updated_at=clock.now(),
     )
     bus.answer(ListMapLayers, MapLayers(items=[layer]))

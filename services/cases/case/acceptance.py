@@ -66,7 +66,7 @@ def accept(
         reason=reason,
         rule=rule,
         accepted_by=person,
-        client=case.type.client(row.form),
+        client=case.client,
         completed_on=done.completed_on if done else None,
         duties=[DutyDue(label=each.terms.label, due_at=each.due_at) for each in remaining],
     )

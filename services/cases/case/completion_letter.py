@@ -41,7 +41,7 @@ def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None
     )
     case.emit(
         CompletionLetterOrdered,
-        client=case.type.client(row.form),
+        client=case.client,
         summary=summary,
         answers=letter_summary.answers(case),
     )

@@ -16,6 +16,7 @@ from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import OrderKind, Texts
 from services.cases.contract.types.forms import FieldProblem
+from services.cases.contract.types.parties import ClientView
 from services.cases.contract.types.registration import Registration
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at
@@ -58,6 +59,11 @@ class GuardedCase:
         Raises CaseNotFound if it is missing or hidden from the actor.
         """
         return cls(work, cases.get(work, case_id))
+
+    @property
+    def client(self) -> ClientView | None:
+        """Who the work is for: the form's client, or else the person that a firm took over from."""
+        return self.type.client(self.row.form) or self.row.first_applicant
 
     @property
     def by_firm(self) -> bool:

@@ -249,7 +249,8 @@ class LockedCase(VisibleCase):
         if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
             facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
         if row.withheld and facts.get("client"):  # letters go to the firm
-            facts["client"] = self.type.client(row.withheld.form(row.form))
+            person = None if row.withheld.client else row.first_applicant
+            facts["client"] = self.type.client(row.withheld.form(row.form)) or person
         properties = self.type.properties(row.form)
         return event(
             case_id=row.id,
@@ -306,7 +307,7 @@ class LockedCase(VisibleCase):
         self.row.form, self.row.unfinished = form, unfinished or {}
         self.row.answers_text = self.type.free_text(form)
         self.row.urgent = self.type.is_urgent(form)
-        client = self.type.client(form) or self.row.addressee
+        client = self.client or self.row.addressee
         self.row.client_text = f"{client.name} {client.orgnr}".strip() if client else ""
         if self.type.property_field:
             places = self.type.properties(form)

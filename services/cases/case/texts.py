@@ -122,7 +122,8 @@ class TextsForCase:
         return format_answer(self._type.fields[name], self._answers[name], {}, self._language)
 
     def _fact(self, name: str) -> str:
-        row, client = self._row, self._type.client(self._row.form)
+        row = self._row
+        client = self._type.client(row.form) or row.first_applicant
         received = row.received_at and show_date(local_day(row.received_at), self._language)
         return {
             "saksnummer": row.number or "",

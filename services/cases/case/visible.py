@@ -163,7 +163,7 @@ class VisibleCase(GuardedCase):
             origin=row.origin,
             channel=row.channel,
             properties=self.type.properties(row.form),
-            client=self.type.client(row.form) or row.addressee,
+            client=self.client or row.addressee,
             ex_officio=row.is_ex_officio,
             deemed_grant=grant,
             deemed_at=grant.at if grant else None,

@@ -47,7 +47,7 @@ class Withheld(BaseModel):
 
     @property
     def is_empty(self) -> bool:
-        return not (self.messages or self.answers or self.passages)
+        return not (self.messages or self.answers or self.client or self.passages)
 
     def hides_answer(self, field: str, value: Any) -> bool:
         return value in self.answers.get(field, ())

@@ -49,7 +49,7 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
         is_appeal=row.lifecycle == "appeal",
         zone=case.zone_contact,
         **answers_for_receipt(case.type, row.form, filenames),
-        client=case.type.client(row.form),
+        client=case.client,
         document_ids=list(filenames),
     )
 

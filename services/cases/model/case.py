@@ -140,6 +140,8 @@ class Case(Base):
     channel: Mapped[IntakeChannel | None] = mapped_column(Text)
     addressee: Mapped[ClientView | None] = mapped_column(Json(ClientView))
     """The applicant of a case that staff started, until a firm is attached. See `applicant`."""
+    first_applicant: Mapped[ClientView | None] = mapped_column(Json(ClientView))
+    """The person who applied, once a firm is attached: the client, unless the form names one."""
     appeal_notice: Mapped[str | None]
     """The posted letter from which the appeal period runs; empty while it waits to be sent.
 

@@ -73,6 +73,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
     row, work, previous, contact = case.row, case.work, case.row.firm, case.row.contact
     if row.applicant.is_person:
         case.note("attach_firm", {"to": firm.name, **facts})
+        row.first_applicant = row.addressee
     else:
         case.note("transfer", {"from": previous.name, "to": firm.name, **facts})
     reader = Actor(

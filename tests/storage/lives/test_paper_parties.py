@@ -156,15 +156,18 @@ def test_a_correction_stops_an_approver_who_has_not_seen_it(life):
         life.call("approver", DecideCase(**on, seen=seen))
 
 
-def test_a_decision_that_is_corrected_after_a_transfer_is_posted_to_the_person(life):
+@pytest.mark.parametrize("anew", [False, True])
+def test_a_decision_that_is_corrected_after_a_transfer_is_posted_to_the_person(life, anew):
     others = life.others
     case = others.decide(others.register("SAN"))
     transfer(life, case)
-    correction = CorrectDecision(case_id=case.case_id, text="Vurdert på nytt", reason="Skrivefeil")
-    others.call(correction, "approver")
+    terms = {"text": "Vurdert på nytt", "reason": "Skrivefeil", "appeal_anew": anew}
+    others.call(CorrectDecision(case_id=case.case_id, **terms), "approver")
 
     [letter] = [x for x in others.unposted() if x.letter == "decision"]
     assert "Vurdert på nytt" in life.town.read(letter)
+    assert re.findall("til og med|første brevet|har søkt", life.town.read(letter)) == []
+    assert others.reload(case).awaits_notice
     assert windows(life, [letter])[0][0] == TO["name"]
     others.post()
     assert not others.reload(case).awaits_notice
@@ -185,3 +188,29 @@ def test_staff_undo_a_completion_and_a_start_that_were_registered_by_mistake(lif
     assert (undone.started_at, undone.lapses_at) == (None, case.lapses_at)
     assert case.lapses_at
     assert "Feil sak" in life.town.read(others.unposted()[0])
+
+
+@pytest.mark.parametrize("code", ["PASL-FETT", "VAKART"])
+@pytest.mark.parametrize("is_shielded", [False, True])
+def test_the_person_remains_the_client_if_the_form_has_no_place_for_them(life, code, is_shielded):
+    others, case = life.others, life.others.register(code)
+    if is_shielded:
+        others.call(ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD))
+    transfer(life, case)
+
+    after = others.reload(case)
+    assert (after.client.name, after.customer) == (TO["name"], TO["name"])
+    shown = life.town.shown(f"/saker/{case.case_id}", "b") + life.town.shown("/saker", "b")
+    assert (TO["name"] in shown) is not is_shielded
+    if code == "PASL-FETT":
+        others.decide(case)
+        [letter] = [x for x in others.entries(case) if x.letter == "decision"]
+        assert (TO["name"] in life.town.read(letter)) is not is_shielded
+
+
+def test_the_applicants_address_follows_the_clients_while_they_are_the_same_person(life):
+    others, case = life.others, life.others.register("SAN")
+    moved = {"owner_address": "Nyveien 9, 0155 Oslo"}
+    others.call(CorrectRegistration(case_id=case.case_id, **TO, values=moved, reason="Flyttet"))
+
+    assert windows(life, others.unposted()[:1])[0][:3] == [TO["name"], "Nyveien 9", "0155 Oslo"]

@@ -47,7 +47,7 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
     ensure_is_correction(before, after)
     case.apply("correct_decision", facts={"reason": request.reason})
     case.row.decision = after
-    if request.appeal_anew:
+    if request.appeal_anew and not case.row.awaits_notice:
         case.start_appeal_period()
     case.emit(
         DecisionCorrected,
@@ -59,18 +59,18 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
                 "decided_by",
                 "stands_in_for",
                 "decided_at",
-                "appeal_until",
                 "corrected_by",
                 "corrected_at",
             }
         ),
         **letter_summary.of_decision(case, after.outcome, case.row.lapses_at),
+        appeal_until=None if case.row.awaits_notice else after.appeal_until,
         conditions=after.all_conditions,
         reason=request.reason,
         appeal_anew=request.appeal_anew,
         appeal_weeks=terms.appeal_weeks,
         appeal_body=case.appeal_body,
-        client=case.type.client(case.row.form),
+        client=case.client,
     )
     return case.view()
 

@@ -176,7 +176,7 @@ def _terms(case: LockedCase, outcome: str) -> dict[str, Any]:
         "appeal_until": appeal_until(now, terms.appeal_weeks),
         "appeal_weeks": terms.appeal_weeks,
         "appeal_body": case.appeal_body,
-        "client": case.type.client(case.row.form),
+        "client": case.client,
     }
 
 
@@ -252,7 +252,7 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
         text=request.text,
         given_by=author,
         given_at=work.now,
-        client=case.type.client(case.row.form),
+        client=case.client,
     )
     return case.view()
 

@@ -10,6 +10,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.catalogue.receipt import format_answer
 from services.cases.catalogue.registered_answers import (
+    CLIENT_ADDRESS,
     CLIENT_NAME,
     as_client,
     client_answers_of,
@@ -93,11 +94,17 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     if person is None:
         raise ActionNotOpen(action="correct_registration", status=row.status, reason="has_firm")
     details = {"name": request.name, "address": request.postal_address}
+    typed = {k: v for k, v in request.values.items() if v and v != before.get(k)}
+    is_other = typed.get(CLIENT_NAME) not in (None, request.name)
+    following = set() if is_other else client_answers_of(case.type, before, person)
+    if CLIENT_ADDRESS in following & typed.keys() and details["address"] in (
+        None,
+        "",
+        person.address,
+    ):
+        details["address"] = with_answers(case.type, before, typed)[CLIENT_ADDRESS]
     row.addressee = person.model_copy(update={k: v for k, v in details.items() if v})
-    following = client_answers_of(case.type, before, person)
-    following -= {k for k, v in request.values.items() if v and v != before.get(k)}
-    if CLIENT_NAME not in following:
-        following.clear()
+    following -= typed.keys()
     renamed = {k: v for k, v in as_client(case.type, row.addressee).items() if k in following}
     form = with_answers(case.type, before, request.values | renamed)
     changed = [name for name in case.type.fields if form.get(name) != before.get(name)]

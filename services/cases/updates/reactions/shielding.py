@@ -51,11 +51,13 @@ def _answers(case: LockedCase, sources: list[str]) -> tuple[dict[str, list[Any]]
     remaining = {kind.property_field, OWN_REFERENCE_FIELD, FITTER_FIELD, *kind.attachment_fields}
     answers: dict[str, list[Any]] = {}
     before: dict[str, Any] = {}
-    client = False
+    client, by_person = False, bool(case.row.addressee or case.row.first_applicant)
     for sent in submissions.list_versions(case.work.session, case.row.id):
         is_application = sent.version == 1 or sent.corrects
         if ("application" if is_application else f"submission:{sent.version}") in sources:
-            client |= kind.client(sent.form) != kind.client(before)
+            client |= kind.client(sent.form) != kind.client(before) or (
+                by_person and is_application
+            )
             for name, value in sent.form.items():
                 if name not in remaining and value != before.get(name):
                     answers.setdefault(name, []).append(value)

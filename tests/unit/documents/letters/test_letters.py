@@ -285,9 +285,9 @@ def test_decision_names_the_client_and_its_org_number() -> None:
     """The firm's client is the legal party, but the letter goes to the firm that applied."""
     client = {"kind": "business", "name": "Fisk og Frityr AS", "orgnr": "312124718"}
     for language, words in (
-        ("nb", "Fjell & Fjord Rør AS har søkt på vegne av Fisk og Frityr AS."),
-        ("nn", "Fjell & Fjord Rør AS har søkt på vegner av Fisk og Frityr AS."),
-        ("en", "Fjell & Fjord Rør AS applied on behalf of Fisk og Frityr AS."),
+        ("nb", "Fjell & Fjord Rør AS følger opp saken på vegne av Fisk og Frityr AS."),
+        ("nn", "Fjell & Fjord Rør AS følgjer opp saka på vegner av Fisk og Frityr AS."),
+        ("en", "Fjell & Fjord Rør AS handles the case on behalf of Fisk og Frityr AS."),
     ):
         text = text_of(written("decision", language, client=client))  # type: ignore[arg-type]  # one of three
         assert words in text

@@ -76,7 +76,7 @@ decision:
     dismissed: We have dismissed your case. This means that we have not considered its merits.
   corrected_title: "{title} (corrected)"
   corrected: "This letter replaces the decision letter of {day}. Corrected: {what}"
-  client: "The decision concerns {client}. {firm} applied on behalf of {client}."
+  client: "The decision concerns {client}. {firm} handles the case on behalf of {client}."
   legal_basis_heading: Legal basis
   reasons_heading: Reasons
   conditions_heading: Conditions

@@ -76,7 +76,7 @@ decision:
     dismissed: Vi avviser saken. Det betyr at vi ikke har tatt stilling til innholdet i den.
   corrected_title: "{title} (rettet)"
   corrected: "Dette brevet erstatter vedtaksbrevet av {day}. Rettet: {what}"
-  client: "Vedtaket gjelder {client}. {firm} har søkt på vegne av {client}."
+  client: "Vedtaket gjelder {client}. {firm} følger opp saken på vegne av {client}."
   legal_basis_heading: Hjemmel
   reasons_heading: Begrunnelse
   conditions_heading: Vilkår

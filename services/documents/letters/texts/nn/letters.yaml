@@ -76,7 +76,7 @@ decision:
     dismissed: Vi avviser saka. Det vil seie at vi ikkje har teke stilling til innhaldet i ho.
   corrected_title: "{title} (retta)"
   corrected: "Dette brevet erstattar vedtaksbrevet av {day}. Retta: {what}"
-  client: "Vedtaket gjeld {client}. {firm} har søkt på vegner av {client}."
+  client: "Vedtaket gjeld {client}. {firm} følgjer opp saka på vegner av {client}."
   legal_basis_heading: Heimel
   reasons_heading: Grunngjeving
   conditions_heading: Vilkår

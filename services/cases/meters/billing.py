@@ -108,6 +108,7 @@ def _content(line: MeterSwapView) -> tuple[object, ...]:
 def _append(work: Work, row: Case, line: MeterSwapView) -> None:
     position = len(work.session.scalars(select(MeterSwap.position).filter_by(case_id=row.id)).all())
     work.session.add(MeterSwap(case_id=row.id, position=position, utility=row.utility, line=line))
+    work.session.flush()  # a flush of several lines would number them by case
     changes.record_for_utility(
         work, row, "case.meter_swap_undone" if line.reverses else "case.meter_swapped"
     )

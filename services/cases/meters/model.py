@@ -108,6 +108,10 @@ class MeterSwap(Base):
     utility: Mapped[str]
     line: Mapped[MeterSwapView] = mapped_column(Json(MeterSwapView))
     export: Mapped[int | None]
+    sequence: Mapped[int | None] = mapped_column(
+        BigInteger, server_default=text("nextval('meter_swap_sequence'::regclass)")
+    )
+    """The order in which lines arose. None for those of 0.4, which come first."""
 
 
 class MeterSwapExport(Base):

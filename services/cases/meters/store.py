@@ -32,7 +32,8 @@ from services.chassis.db.work import Work
 MAX_EXPORTED, MAX_LISTED, MAX_WAITING = 5000, 50, 500
 MAX_CHECKS = 3
 """Different readings that a firm can compare with one stored reading. Bisection needs some 17."""
-_IN_ORDER = MeterSwap.case_id, MeterSwap.position
+_KEY = MeterSwap.case_id, MeterSwap.position
+_IN_ORDER = MeterSwap.sequence.nulls_first(), *_KEY
 
 
 def list_lookups(work: Work, since: datetime) -> Sequence[str]:
@@ -75,8 +76,8 @@ def add_export(session: Session, utility: str, now: datetime) -> int:
     """Give the unexported swaps the next number, and return their count."""
     last = session.scalar(select(func.max(MeterSwapExport.number)).filter_by(utility=utility))
     number = (last or 0) + 1
-    waiting = select(*_IN_ORDER).filter_by(utility=utility, export=None).order_by(*_IN_ORDER)
-    taken = update(MeterSwap).where(tuple_(*_IN_ORDER).in_(waiting.limit(MAX_EXPORTED)))
+    waiting = select(*_KEY).filter_by(utility=utility, export=None).order_by(*_IN_ORDER)
+    taken = update(MeterSwap).where(tuple_(*_KEY).in_(waiting.limit(MAX_EXPORTED)))
     count = len(session.scalars(taken.values(export=number).returning(MeterSwap.position)).all())
     if count:
         session.add(MeterSwapExport(utility=utility, number=number, at=now, swaps=count))

@@ -26,6 +26,7 @@ from services.chassis.ids import new_id
 
 KIND = "meter_work"
 """The answer that says what is done. A case on paper may lack it."""
+DAY_OF_WORK = "fitted_on"
 OLD: tuple[MeterWorkField, ...] = ("old_meter_number", "old_meter_reading")
 NEW: tuple[MeterWorkField, ...] = ("new_meter_number", "new_meter_reading")
 
@@ -151,6 +152,6 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
 
 def _day_in_form(case: GuardedCase) -> date | None:
     """Return the form's day of the work, unless that was a plan."""
-    field, written = case.type.fields.get("fitted_on"), case.row.form.get("fitted_on")
+    field, written = case.type.fields.get(DAY_OF_WORK), case.row.form.get(DAY_OF_WORK)
     day = date.fromisoformat(written) if written and field and field.type == "date" else None
     return day if day and done_report.had_come(case, day) else None

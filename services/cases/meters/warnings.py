@@ -18,7 +18,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import register, reports, store
 from services.cases.meters.rules import Meter, Place, highest_plausible
-from services.cases.meters.swaps import asked_fields, reading_of
+from services.cases.meters.swaps import DAY_OF_WORK, asked_fields, reading_of
 from services.cases.store import cases, identity
 
 MOST_ON_DIAL = 99_999
@@ -86,6 +86,9 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     meter, reading = there.get(meter_key(old), only), reading_of(shown, "old")
     if meter and reading is not None and (code := _compared(case, meter, reading)):
         yield warning(case.type, "old_meter_reading", code, f"{reading:.10g}")
+    day = shown.get(DAY_OF_WORK)
+    if meter and meter.read_on and isinstance(day, str) and day < meter.read_on.isoformat():
+        yield warning(case.type, DAY_OF_WORK, "done_before_reading", day)
 
 
 def _compared(case: GuardedCase, meter: Meter, reading: float) -> WarningCode | None:

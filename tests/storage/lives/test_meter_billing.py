@@ -25,6 +25,7 @@ from services.cases.contract.operations.meters import (
     DismissMeterJob,
     ExportMeterSwaps,
     GetMeter,
+    GetMeterExport,
     GetMeterOverview,
     ListMeters,
     ListMeterSwaps,
@@ -359,3 +360,18 @@ def test_a_corrected_meter_of_an_undone_job_is_listed_until_it_is_accepted_again
     history = life.call("staff", GetMeter(number="1001"))
     assert {x.kind for x in history.facts} == {"fitted", "corrected"}
     assert not history.meter.has_conflict
+
+
+def test_a_reversal_precedes_the_line_of_another_case_that_replaces_it(life):
+    first, second = on_paper(life), on_paper(life)
+    for case in (second, first):
+        accept(life, case)
+    life.others.call(ReopenNotice(case_id=second.case_id, reason="Meldt to ganger"))
+    life.others.call(ExportMeterSwaps())
+
+    lines = life.call("staff", GetMeterExport(number=1)).items
+    assert [(x.case_number, bool(x.reverses)) for x in lines] == [
+        (second.number, False),
+        (second.number, True),
+        (first.number, False),
+    ]

@@ -134,3 +134,9 @@ def test_a_swap_that_is_closed_without_acceptance_is_not_on_the_property_page(li
     life.others.call(CloseCase(case_id=case.case_id, sure=True))
 
     assert "55500123" not in life.town.shown("/eiendommer/4601-164-123")
+
+
+@pytest.mark.parametrize(("day", "codes"), [("30", ["done_before_reading"]), ("31", [])])
+def test_a_swap_from_before_the_old_meters_last_reading_is_questioned(life, day, codes):
+    load(life, ROW)
+    assert doubts(life, "1000", 510, fitted_on=f"2025-12-{day}") == codes

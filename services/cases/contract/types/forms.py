@@ -30,6 +30,7 @@ WarningCode = Literal[
     "reading_too_low",
     "reading_too_high",
     "reading_not_new",
+    "done_before_reading",
     "meter_on_first_property",
     "reading_unchecked",
     "flat_in_house",

@@ -45,7 +45,7 @@ METER_COLUMNS = ColumnSpec(
             "adresse",
             "address",
             "gatenavn",
-            "gate",
+            *("veinavn", "vegnavn", "gate", "vei", "veg"),
         ],
         "house": ["husnummer", "husnr", "gatenr"],
         "letter": ["husbokstav", "bokstav"],

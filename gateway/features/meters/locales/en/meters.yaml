@@ -116,6 +116,7 @@ field:
   reading_too_low: "{value} is below the previous reading. Check the figure."
   reading_too_high: "{value} is unusually high for this meter. Give cubic metres, without the red digits."
   reading_not_new: "{value} is a lot for a new meter. Check that it is not the reading of the old one."
+  done_before_reading: The old meter has been read after this day. Check the date and the year.
   meter_on_first_property: The case has several properties, but the meter is registered and billed at the first, {value}. Check that the meter is there.
   reading_unchecked: You have tried several readings for this meter, so we will check {value} after submission. Read it once more.
   meter_in_use: Meter {value} is already in use according to the register. Check the number.

@@ -116,6 +116,7 @@ field:
   reading_too_low: "{value} er lavere enn forrige avlesning. Sjekk tallet."
   reading_too_high: "{value} er uvanlig høyt for denne måleren. Oppgi kubikkmeter, uten de røde sifrene."
   reading_not_new: "{value} er mye for en ny måler. Sjekk at det ikke er standen på den gamle."
+  done_before_reading: Den gamle måleren er lest av etter denne dagen. Sjekk datoen og årstallet.
   meter_on_first_property: Saken har flere eiendommer, men måleren føres og faktureres på den første, {value}. Sjekk at måleren står der.
   reading_unchecked: Dere har prøvd flere tall for denne måleren, så vi sjekker {value} etter innsending. Les av en gang til.
   meter_in_use: Måler {value} er allerede i bruk ifølge registeret. Sjekk nummeret.

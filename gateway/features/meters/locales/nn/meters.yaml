@@ -116,6 +116,7 @@ field:
   reading_too_low: "{value} er lågare enn førre avlesing. Sjekk talet."
   reading_too_high: "{value} er uvanleg høgt for denne målaren. Oppgi kubikkmeter, utan dei raude siffera."
   reading_not_new: "{value} er mykje for ein ny målar. Sjekk at det ikkje er standen på den gamle."
+  done_before_reading: Den gamle målaren er lesen av etter denne dagen. Sjekk datoen og årstalet.
   meter_on_first_property: Saka har fleire eigedomar, men målaren blir ført og fakturert på den første, {value}. Sjekk at målaren står der.
   reading_unchecked: De har prøvd fleire tal for denne målaren, så vi sjekkar {value} etter innsending. Les av ein gong til.
   meter_in_use: Målar {value} er alt i bruk ifølgje registeret. Sjekk nummeret.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 import pytest
+from lxml import html
 
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.completion import DeliverCompletion
@@ -21,7 +22,7 @@ from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.parts import part_key
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store.files import objects
-from tests.storage.lives.other_cases import TO
+from tests.storage.lives.other_cases import PLACE, TO
 from tests.storage.lives.test_letters_to_post import windows
 from tests.storage.lives.test_paper_appeals import appeal
 from tests.storage.lives.test_paper_cases import NAME_ONLY, SHIELD, ask, charges, register_on_page
@@ -214,3 +215,26 @@ def test_the_applicants_address_follows_the_clients_while_they_are_the_same_pers
     others.call(CorrectRegistration(case_id=case.case_id, **TO, values=moved, reason="Flyttet"))
 
     assert windows(life, others.unposted()[:1])[0][:3] == [TO["name"], "Nyveien 9", "0155 Oslo"]
+
+
+def test_saving_again_after_a_conflict_retains_a_colleagues_correction(life):
+    case = life.others.register("SAN")
+    path = f"/saker/{case.case_id}/rett-opplysninger"
+    form = inputs_of(life.town.get("staff", path).text) | {"name": "Pia Rettesen", "reason": "Feil"}
+    corrected = {
+        "owner_name": "Sameiet Lia",
+        "properties": [PLACE | {"bnr": 77, "address": "Lia 7"}],
+    }
+    life.others.call(CorrectRegistration(case_id=case.case_id, values=corrected, reason="Feil"))
+
+    conflict = life.town.post(path, form)
+    assert conflict.status_code == 409
+    assert life.town.post(path, inputs_of(conflict.text)).status_code == 303
+    saved = life.others.reload(case)
+    assert (saved.applicant.name, saved.client.name) == ("Pia Rettesen", "Sameiet Lia")
+    assert saved.place == "Lia 7"
+
+
+def inputs_of(page):
+    [form] = html.fromstring(page).xpath("//main//form[@data-conditions]")
+    return {name: value for name, value in form.form_values() if name != "csrf"}

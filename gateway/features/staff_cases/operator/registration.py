@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 from dataclasses import replace
 from typing import Annotated
 
@@ -24,6 +26,7 @@ from gateway.ui.forms import (
     on_refusal,
     problem_for,
     read_form,
+    refused_form,
     submit,
     validate,
     with_idempotency_key,
@@ -124,7 +127,10 @@ async def _attach_scans(request: Request, caller: Caller, case: CaseView) -> Res
 
 @router.get("/saker/{case_id}/rett-opplysninger")
 async def show_correction(request: Request, caller: Handler, case_id: str) -> Response:
-    """Show the person's details and, until the case is decided, its answers."""
+    """Show the person's details and, until the case is decided, its answers.
+
+    After an edit conflict, each answer that a colleague has changed shows the stored value.
+    """
     case, form = await caller.call(GetCase(case_id=case_id)), await read_form(request)
     views = await _correctable(caller, case)
     typed = (
@@ -132,7 +138,15 @@ async def show_correction(request: Request, caller: Handler, case_id: str) -> Re
         if form.data
         else TypedCase(views, case.values)
     )
+    seen, shown = str(case.version), [f"{x.name}:{_digest(case.values.get(x.name))}" for x in views]
+    refused, replaced = refused_form(request), []
+    if refused and refused.problem.code == "Overtaken":
+        replaced = [x for x, now in zip(views, shown, strict=True) if now not in form.all("shown")]
+        typed.values.update({x.name: case.values.get(x.name) for x in replaced})
+    elif form.text("seen"):  # a conflict has yet to be reported
+        seen, shown = form.text("seen"), form.all("shown")
     values = {**typed.shown(request), "typed": form.typed() or None, "case": case}
+    values |= {"version": seen, "digests": shown, "replaced": replaced}
     return await page(request, caller, "operator/correct_registration.html", **values)
 
 
@@ -154,6 +168,10 @@ async def correct_details(request: Request, caller: Handler, case_id: str) -> Re
         **read_person(form),
     )
     return redirect(f"/saker/{case_id}")
+
+
+def _digest(answer: object) -> str:
+    return hashlib.sha256(json.dumps(answer, sort_keys=True).encode()).hexdigest()[:12]
 
 
 async def _correctable(caller: Caller, case: CaseView) -> list[FieldView]:

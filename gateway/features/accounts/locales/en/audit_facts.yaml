@@ -52,6 +52,7 @@ audit:
     correction: Correction
     count: Count
     appellant: Appellant
+    report_undone: Report of work undone
     meter: Meter
     created_by: Created by
     crew: Crew

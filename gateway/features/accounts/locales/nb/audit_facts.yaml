@@ -52,6 +52,7 @@ audit:
     correction: Rettelse
     count: Antall
     appellant: Klager
+    report_undone: Melding om arbeid angret
     meter: Måler
     created_by: Opprettet av
     crew: Lag

@@ -52,6 +52,7 @@ audit:
     correction: Retting
     count: Tal
     appellant: Klagar
+    report_undone: Melding om arbeid angra
     meter: Målar
     created_by: Oppretta av
     crew: Lag

@@ -29,6 +29,7 @@ register_case:
   applicant: Applicant
   correct: Correct the name, address or answers
   correct_lead: Letters that are already written do not change. They get a cover sheet with the correct name and address when they are printed. A fee that is already in the invoice basis retains the name and address, so notify billing.
+  replaced: "A colleague has changed the following. The form shows what is stored now:"
   correct_reason: Why is it corrected?
   correct_submit: Save the correction
   internal: Only staff can read it.

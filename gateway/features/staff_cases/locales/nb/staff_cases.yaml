@@ -29,6 +29,7 @@ register_case:
   applicant: Søker
   correct: Rett navn, adresse eller svar
   correct_lead: Brev som alt er skrevet, endres ikke. De får et forsideark med riktig navn og adresse når de skrives ut. Et gebyr som alt er i fakturagrunnlaget, beholder navnet og adressen, så si fra til faktureringen.
+  replaced: "En kollega har endret dette. Skjemaet viser det som er lagret nå:"
   correct_reason: Hvorfor rettes det?
   correct_submit: Lagre rettingen
   internal: Bare ansatte kan lese det.

@@ -29,6 +29,7 @@ register_case:
   applicant: Søkjar
   correct: Rett namn, adresse eller svar
   correct_lead: Brev som alt er skrivne, blir ikkje endra. Dei får eit framsideark med rett namn og adresse når dei blir skrivne ut. Eit gebyr som alt er i fakturagrunnlaget, held på namnet og adressa, så sei frå til faktureringa.
+  replaced: "Ein kollega har endra dette. Skjemaet viser det som er lagra no:"
   correct_reason: Kvifor blir det retta?
   correct_submit: Lagre rettinga
   internal: Berre tilsette kan lese det.

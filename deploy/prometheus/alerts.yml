@@ -73,6 +73,11 @@ groups:
         expr: sum by (queue) (increase(events_rejected_total[1h])) > 0
         labels: { severity: soon }
         annotations: { summary: An invalid message was moved to a dead-letter queue }
+      - alert: DeadLetters
+        expr: max by (process) (dead_letters) > 0
+        for: 5m
+        labels: { severity: soon }
+        annotations: { summary: A service's dead-letter queue holds messages that it has not handled }
       - alert: AccountRejected
         expr: >-
           max by (account, setting) (provider_account_fault) > 0

@@ -15,6 +15,7 @@ EVENTS_RECEIVED = Counter("events_received", "Events stored in the inbox", ["typ
 EVENTS_HANDLED = Counter("events_handled", "Attempts to handle an event", ["type", "outcome"])
 EVENTS_REJECTED = Counter("events_rejected", "Messages that were not events", ["queue"])
 INBOX_WAITING = Gauge("inbox_waiting", "Events received and not yet handled")
+DEAD_LETTERS = Gauge("dead_letters", "Messages in the service's dead-letter queue")
 INBOX_PARKED = Gauge("inbox_parked", "Events an operator must look at")
 OUTBOX_PUBLISHED = Counter("outbox_published", "Events confirmed by the broker", ["type"])
 OUTBOX_WAITING = Gauge("outbox_waiting", "Events committed and not yet published")

@@ -21,7 +21,8 @@ from sqlalchemy import create_engine, text
 from deploy.local.description import Description
 from deploy.local.ports import assign
 from gateway.platform.rpc import Services
-from services.chassis.messages import Actor, Request
+from services.chassis.clock import now
+from services.chassis.messages import Actor, Envelope, Event, Request
 from services.chassis.tokens import TokenSigner
 from services.chassis.transport import declare, topology
 from services.chassis.transport.specs import ListenerSpec, declared
@@ -76,6 +77,35 @@ class Probe:
                 stdout=log,
                 stderr=log,
             )
+
+    def replay(self) -> str:
+        """Run the command that replays dead letters, and return its output."""
+        command = [sys.executable, "-m", "services.chassis.transport.replay"]
+        return subprocess.check_output(command, cwd=ROOT, env=self._environment, text=True)
+
+    def metrics(self) -> str:
+        url = f"http://127.0.0.1:{self._ports['service']}/metrics"
+        return requests.get(url, timeout=10).text
+
+    def publish(self, *events: Event) -> None:
+        """Publish events as the probe's relay would."""
+        with pika.BlockingConnection(pika.URLParameters(self.testbed.amqp_admin)) as connection:
+            channel = connection.channel()
+            channel.confirm_delivery()
+            for sequence, event in enumerate(events, 1):
+                envelope = Envelope(
+                    id=seeded.identifier(),
+                    type=event.type_name(),
+                    source="probe",
+                    utility="",
+                    aggregate=event.aggregate,
+                    sequence=sequence,
+                    at=now(),
+                    actor={},
+                    trace="",
+                    data=event.model_dump(),
+                )
+                channel.basic_publish("probe.events", envelope.type, envelope.model_dump_json())
 
     def _answers(self, name: str) -> bool:
         if self._running[name].poll() is not None:

@@ -13,13 +13,11 @@ from sqlalchemy.orm import Session
 from services.chassis.clock import now
 from services.chassis.db.audit import breaks
 from services.chassis.db.tidying import tidy
-from services.chassis.messages import Envelope
 from services.chassis.messages.housekeeping import ParkedEvent
 from services.chassis.transport import topology
-from tests.support import seeded
 from tests.support.waiting import until
 from tests.wire.conftest import Probe
-from tests.wire.services.probe.contract.events import BellRung
+from tests.wire.services.probe.contract.events import BellRung, NoteWritten
 from tests.wire.services.probe.contract.operations import (
     CountEffects,
     CountNotes,
@@ -75,31 +73,44 @@ def test_priority_event_is_not_delayed_by_a_burst(probe: Probe, tmp_path: Path) 
     busy.touch()
     for number in range(40):  # more than the prefetch limit
         probe.call(WriteNote(text=f"busy {number}", then=f"wait:{busy}"))
-    ring(probe, "rung")
+    probe.publish(BellRung(text="rung"))
     until(lambda: effects(probe, "rung") == 1, what="the bell's effect")
     assert sum(effects(probe, f"busy {number}") for number in range(40)) == 0
     busy.unlink()
     until(lambda: effects(probe, "busy 39") == 1, what="the effects of the burst")
 
 
-def ring(probe: Probe, text: str) -> None:
-    """Publish `BellRung` as the probe's relay would."""
-    bell = BellRung(text=text)
-    envelope = Envelope(
-        id=seeded.identifier(),
-        type=bell.type_name(),
-        source="probe",
-        utility="",
-        aggregate=text,
-        sequence=1,
-        at=now(),
-        actor={},
-        trace="",
-        data=bell.model_dump(),
-    )
+def test_waiting_events_share_transactions_and_one_that_fails_loses_no_other(probe: Probe) -> None:
+    notes = [NoteWritten(text=f"batched {number}") for number in range(60)]
+    probe.kill("service")
+    probe.publish(*notes[:5], NoteWritten(text="batched poison", then="poison"), *notes[5:])
+    probe.start("service", **QUICK_RETRIES)
+    until(lambda: parked_about(probe, "batched poison"), what="parking")
+    written = "SELECT xmin::text FROM effect WHERE effect::text LIKE '%batched%'"
+    until(lambda: len(probe.sql(written)) >= len(notes), what="the effects")
+
+    assert [effects(probe, each.text) for each in notes] == [1] * len(notes)
+    assert len(set(probe.sql(written))) < len(notes) / 2
+
+
+def test_a_dead_lettered_event_is_counted_and_can_be_replayed(probe: Probe) -> None:
+    probe.kill("service")
+    probe.publish(NoteWritten(text="set aside"))
     with pika.BlockingConnection(pika.URLParameters(probe.testbed.amqp_admin)) as connection:
-        body = envelope.model_dump_json().encode()
-        connection.channel().basic_publish("probe.events", envelope.type, body)
+        channel = connection.channel()
+
+        def is_dead() -> bool:
+            with connection.channel() as attempt:
+                attempt.basic_get(topology.inbox_queue("probe"))
+            return channel.queue_declare("probe.dead", passive=True).method.message_count > 0
+
+        until(is_dead, what="the delivery limit")
+    probe.start("service")
+    until(lambda: "dead_letters 1.0" in probe.metrics(), what="the count")
+
+    assert "moved to the inbox: 1." in probe.replay()
+    assert "moved to the inbox: 0." in probe.replay()
+    until(lambda: effects(probe, "set aside") == 1, what="the effect")
 
 
 def test_a_parked_event_is_replayed_once(probe: Probe) -> None:

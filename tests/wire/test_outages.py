@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Iterator
 
+import pika
 import pytest
 
 from deploy.local.testbed import Testbed
@@ -16,6 +17,7 @@ from services.chassis.messages import Nothing
 from services.identity.contract.operations.housekeeping import Canary as NobodyRunsThis
 from tests.support.waiting import until
 from tests.wire.conftest import Probe, running_probe
+from tests.wire.services.probe.contract.events import NoteWritten
 from tests.wire.services.probe.contract.operations import CountEffects, CountNotes, Echo, WriteNote
 
 
@@ -70,8 +72,6 @@ def test_broker_outage_fails_calls_fast_and_delays_events(
 
 
 def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> None:
-    import pika
-
     from services.chassis.clock import now
     from services.chassis.messages import Envelope
 
@@ -104,6 +104,25 @@ def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> N
     [(attempts,)] = rough.sql("SELECT attempts FROM inbox WHERE event_id = 'held'")
     assert attempts == 1
     assert rough.call(CountNotes(text="no database")).count == 0
+
+
+def test_a_long_database_outage_leaves_the_events_with_the_broker(rough: Probe) -> None:
+    with pika.BlockingConnection(pika.URLParameters(rough.testbed.amqp_admin)) as connection:
+        channel = connection.channel()
+
+        def waiting_and_consumers() -> tuple[int, int]:
+            queue = channel.queue_declare("probe.inbox", passive=True).method
+            return queue.message_count, queue.consumer_count
+
+        rough.testbed.control.stop("postgres")
+        try:
+            rough.publish(*(NoteWritten(text=f"night {number}") for number in range(6)))
+            until(lambda: waiting_and_consumers() == (6, 0), what="the consumer's pause")
+        finally:
+            rough.testbed.control.start("postgres")
+            rough.testbed.control.wait_ready("postgres", within=60)
+    until(lambda: answers(rough), what="calls")
+    until(lambda: all(effects(rough, f"night {n}") == 1 for n in range(6)), what="the effects")
 
 
 def test_call_to_a_service_that_is_not_running_is_unavailable(rough: Probe) -> None:

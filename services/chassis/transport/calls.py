@@ -78,6 +78,7 @@ class CallConsumer(RpcConsumer):
     """nameko's RPC consumer with this project's message format for calls and replies."""
 
     queue_consumer = RawQueueConsumer()
+    paused = False
     drains = True
     """At shutdown, the connection stays open until every delivered call is answered."""
 

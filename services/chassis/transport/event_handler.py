@@ -6,17 +6,19 @@ crashed the previous process, so it is stored first and then handled in isolatio
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import ExitStack
 
 import eventlet
 from nameko.extensions import SharedExtension
 from pydantic import ValidationError
+from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from services.chassis import clock, tracing
 from services.chassis.db import inbox
-from services.chassis.db.transaction import begin
+from services.chassis.db.transaction import begin, plain_connection
 from services.chassis.db.work import Work
 from services.chassis.logging import logger, traced
 from services.chassis.messages import Actor, Envelope
@@ -88,11 +90,37 @@ class EventHandler(SharedExtension):
             if arrival == "behind":
                 self._backlog.wake_up()
 
+    def take_all(self, envelopes: Sequence[Envelope]) -> bool:
+        """Handle events in one transaction. Return False, with nothing changed, if any one fails.
+
+        A batch takes locks in an order that no single event does. It therefore gives up on a lock
+        before the database would end another transaction as a deadlock.
+        """
+        try:
+            with self._gate.shared(), begin(self._self_as_actor()) as work:
+                work.session.execute(text("SET LOCAL lock_timeout = '300ms'"))
+                for envelope in envelopes:
+                    arrival = inbox.arrive(work.session, envelope, work.now)
+                    if arrival == "behind":
+                        work.after_commit.append(self._backlog.wake_up)
+                    elif arrival == "new":
+                        with tracing.event_process(envelope, 1):
+                            self._react(envelope, work)
+                        work.flush()
+                        work.session.expunge_all()
+                        work.now = clock.now()
+        except Exception as problem:
+            log.info("batch_failed", events=len(envelopes), problem=type(problem).__name__)
+            return False
+        for envelope in envelopes:
+            EVENTS_RECEIVED.labels(envelope.type).inc()
+        return True
+
     def _react(self, envelope: Envelope, work: Work) -> None:
         work.cause = envelope
         work.trace = envelope.trace
         work.actor = self._self_as_actor(envelope.utility)
-        spec = self._reactions.get(envelope.type)
+        spec = self._reactions.get(envelope.type) if self.is_from_its_publisher(envelope) else None
         with traced(envelope.trace, event=envelope.type, event_id=envelope.id):
             if spec is not None:
                 spec.run(spec.event.model_validate(envelope.data), work)
@@ -176,6 +204,15 @@ def _note_failure(work: Work, event_id: str, problem: Exception) -> bool:
 
 class DatabaseUnavailable(Exception):
     """The database is unavailable, so events can be neither handled nor stored."""
+
+
+def is_database_up() -> bool:
+    try:
+        with plain_connection() as connection:
+            connection.execute(text("SELECT 1"))
+    except (DBAPIError, PoolTimeout):
+        return False
+    return True
 
 
 def is_database_unavailable(problem: Exception) -> bool:

@@ -14,6 +14,8 @@ from nameko.messaging import QueueConsumer
 
 from services.chassis import clock
 from services.chassis.connections import TCP_OPTIONS
+from services.chassis.metrics import DEAD_LETTERS
+from services.chassis.transport import topology
 
 TRANSPORT_OPTIONS: dict[str, Any] = {
     "socket_settings": {getattr(socket, name): value for name, value in TCP_OPTIONS.items()}
@@ -21,6 +23,7 @@ TRANSPORT_OPTIONS: dict[str, Any] = {
 DRAIN_SECONDS = 20.0
 MAX_PAUSE_SECONDS = 2.0
 SETUP_TIMEOUT_SECONDS = 5.0
+COUNT_DEAD_SECONDS = 30.0
 _consuming = False
 
 
@@ -45,6 +48,8 @@ class RawQueueConsumer(QueueConsumer):
         super().__init__()
         self._unanswered: set[Any] = set()
         self._drain_until = float("inf")
+        self._paused: set[Any] = set()
+        self._count_dead_at = 0.0
 
     def handle_message(self, provider: Any, body: None, message: Any) -> None:
         """Pass a message to its provider in a new green thread."""
@@ -59,13 +64,38 @@ class RawQueueConsumer(QueueConsumer):
         progress, and they would run a second time in another process.
         """
         self._cancel_consumers_if_requested()
+        self._pause_and_resume()
+        self._count_dead_letters()
         if not self._consumers:
             self._drain_until = min(self._drain_until, clock.monotonic() + DRAIN_SECONDS)
             self.should_stop = not self._unanswered or clock.monotonic() > self._drain_until
 
+    def _pause_and_resume(self) -> None:
+        """Follow each provider's `paused`. Only this thread may wait for the broker's replies."""
+        for provider, consumer in list(self._consumers.items()):
+            if provider.paused and provider not in self._paused:
+                consumer.cancel()
+                self._paused.add(provider)
+            elif not provider.paused and provider in self._paused:
+                self._paused.remove(provider)
+                consumer.qos(prefetch_count=provider.prefetch)
+                consumer.consume()
+
+    def has_paused(self, provider: Any) -> bool:
+        """Return whether the broker has stopped delivering to a provider that is `paused`."""
+        return provider in self._paused
+
+    def _count_dead_letters(self) -> None:
+        if self._consumers and clock.monotonic() >= self._count_dead_at:
+            self._count_dead_at = clock.monotonic() + COUNT_DEAD_SECONDS
+            queue = topology.dead_queue(self.container.service_name)
+            channel = next(iter(self._consumers.values())).channel
+            DEAD_LETTERS.set(channel.queue_declare(queue, passive=True).message_count)
+
     def get_consumers(self, consumer_cls: Any, channel: Any) -> Any:
         """Create one consumer per provider, each with its own prefetch count."""
         del channel
+        self._paused.clear()
         for provider in self._providers:
             consumer = consumer_cls(
                 queues=[provider.queue],

@@ -90,6 +90,7 @@ CASES = {
     "MessageRejected": Case(
         {'events_rejected_total{queue="notify.inbox"}': "0x9 1x9"}, 9, 11, {"queue": "notify.inbox"}
     ),
+    "DeadLetters": Case({'dead_letters{process="notify"}': "0 1x9"}, 5, 6, NOTIFY),
     "AccountRejected": Case(
         {'provider_account_fault{account="email",setting="SMTP_PASSWORD"}': "_ 1x9"},
         5,

@@ -1,4 +1,4 @@
-"""Jinja optimisations. Rendering is half of the gateway's work for a page."""
+"""Jinja optimisations. docs/performance.md says what they save."""
 
 from __future__ import annotations
 
@@ -8,10 +8,7 @@ from typing import Any
 
 from jinja2 import Environment
 from jinja2.ext import Extension
-from jinja2.runtime import Context, Macro
 from markupsafe import escape
-
-from services.chassis.i18n import BoundTexts
 
 _CONSTANT_CALL = re.compile(r'\{\{ (t|icon)\("([\w.-]+)"\) \}\}')
 
@@ -31,23 +28,8 @@ class InlineConstants(Extension):
         return f"{{{{ {str(escape(function(call[2])))!r} | safe }}}}"
 
 
-class DirectContext(Context):
-    """Calls macros and translations without probing them for Jinja's decorators each time."""
-
-    def call(self, function: Any, /, *args: Any, **kwargs: Any) -> Any:
-        if type(function) is Macro:
-            args = (self.eval_ctx, *args)
-        elif type(function) is not BoundTexts:
-            return super().call(function, *args, **kwargs)
-        kwargs.pop("_block_vars", None)
-        kwargs.pop("_loop_vars", None)
-        return function(*args, **kwargs)
-
-
 class FastEnvironment(Environment):
     """An environment whose globals must be set before the first template is loaded."""
-
-    context_class = DirectContext
 
     def make_globals(self, d: MutableMapping[str, Any] | None) -> dict[str, Any]:
         """Return a dict: every include and import copies it, which is slow for Jinja's ChainMap."""

@@ -41,18 +41,11 @@ def run_planned(
     """Run SQL with `%(name)s` parameters as a prepared statement, and return its rows.
 
     Statements separated by a semicolon and a line break share one round trip, and the rows are
-    those of the last. The session is not flushed. The driver is called directly, because
-    SQLAlchemy's execution context and result objects cost as much as the round trip.
+    those of the last. The session is not flushed.
     """
     connection = on.connection() if isinstance(on, Session) else on
-    cursor = connection.connection.cursor()
-    try:
-        executes = [_prepared(connection, cursor, each) for each in sql.split(";\n")]
-        cursor.execute(";".join(executes), values)
-    except connection.dialect.loaded_dbapi.Error as error:
-        # No public method both raises SQLAlchemy's exception and resets the pool on a disconnect.
-        connection._handle_dbapi_exception(error, sql, values, cursor, None)
-    return list(cursor.fetchall()) if cursor.description else []
+    result = connection.exec_driver_sql(sql, values, PLANNED)
+    return [tuple(row) for row in result] if result.returns_rows else []
 
 
 def planned_with_constants(statement: Select[*tuple[Any, ...]]) -> Executable:
@@ -87,7 +80,8 @@ def _execute(cursor: Any, statement: str, values: Any, context: Any) -> bool:
     connection = context.root_connection
     if not is_planned(connection, statement, context):
         return False
-    cursor.execute(_prepared(connection, cursor, statement), values)
+    executes = [_prepared(connection, cursor, each) for each in statement.split(";\n")]
+    cursor.execute(";".join(executes), values)
     return True
 
 

@@ -16,8 +16,10 @@ from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import Services, or_none
 from gateway.settings import Portal
 from services.cases.contract.events.freezes import FreezeChanged
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.cases.contract.operations.freezes import GetNotices
 from services.cases.contract.types.freezes import FreezeView, FreezeWindows
+from services.chassis import clock
 from services.chassis.messages import Envelope, utility_shown
 from services.identity.contract.events.utilities import UtilityConfigured
 from services.identity.contract.operations.utilities import ListUtilities
@@ -27,7 +29,7 @@ from services.notify.contract.operations.contacts import ListContacts
 from services.notify.contract.types.contacts import ContactPoint, ContactPoints, ContactPurpose
 
 UTILITY_SECONDS = 60.0
-NOTICE_SECONDS = 2.0
+NOTICE_SECONDS = 30.0
 CONTACT_SECONDS = 30.0
 RETRY_SECONDS = 5.0
 NAMELESS = "Vann og avløp"
@@ -100,6 +102,7 @@ class SiteContextCache:
         """
         cached = {
             FreezeChanged.type_name(): self._notices.get(envelope.utility),
+            ReferenceDataChanged.type_name(): self._notices.get(envelope.utility),
             ContactPointChanged.type_name(): self._contacts.get(envelope.utility),
             UtilityConfigured.type_name(): self._utilities,
         }.get(envelope.type)
@@ -169,8 +172,8 @@ class SiteContextCache:
         )
         return SiteContext(
             self.last_known(utility),
-            notices.items,
-            notices.opens_at,
+            [each for each in notices.items if each.ends_at > clock.now()],
+            notices.opens_at if notices.opens_at and notices.opens_at > clock.now() else None,
             contacts.items,
             utilities.items,
             notices.opening_unset,

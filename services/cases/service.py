@@ -71,6 +71,7 @@ plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners())
     "owners",
     "staff_cases",
     "orders",
+    "pages",
     "parties",
     "properties",
     "repair_orders",

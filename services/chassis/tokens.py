@@ -23,7 +23,8 @@ TYPE = "service+jwt"
 LIFETIME_SECONDS = 300
 ISSUER = "identity"
 REREAD_SECONDS = 1.0
-CACHE_SIZE = 500
+CACHE_SIZE = 2000
+REUSE_SECONDS = 60
 SIGNED_AUDIENCES = ("contractor", "operator", "system")
 _REFUSED_HEADERS = {"jku", "jwk", "x5u", "x5c", "x5t", "crit", "b64"}
 SignedAudience = Literal["contractor", "operator", "system"]
@@ -43,6 +44,15 @@ class TokenSigner:
 
     def __init__(self, path: str) -> None:
         self._path = path
+        self._reused = lru_cache(maxsize=CACHE_SIZE)(lambda actor, *_key: self.sign(actor))
+
+    def current(self, actor: Actor) -> str:
+        """Return the same token for an unchanged actor for up to a minute.
+
+        Each service then checks its signature once, instead of for every page.
+        """
+        minute = clock.now().timestamp() // REUSE_SECONDS
+        return self._reused(actor, minute, _keys(self._path)[0]["kid"])
 
     def sign(self, actor: Actor) -> str:
         """Return a five-minute service token for the actor.
@@ -84,7 +94,7 @@ class TokenVerifier:
     def verify(self, token: str) -> Actor:
         """Return the token's actor. Raises TokenRefused unless the token is valid and unexpired.
 
-        Signature checks are cached, because a session reuses its token for several seconds.
+        Signature checks are cached, because a session reuses its token.
         """
         try:
             claims, actor = self._proven(token)

@@ -81,6 +81,12 @@ class Visitor:
         """GET the path and return its JSON; fail on an error status."""
         return self.request_json("GET", path, **options)
 
+    def page(self, path: str) -> str:
+        """Return the HTML of one of the portal's pages; fail on any other status than 200."""
+        answer = self._http.get(path, headers=self.headers())
+        assert answer.status_code == 200, f"{path}: {answer.status_code}"
+        return answer.text
+
     def post(self, path: str, body: Any = None, **options: Any) -> Any:
         """POST the body and return the JSON response; fail on an error status."""
         return self.request_json("POST", path, json={} if body is None else body, **options)

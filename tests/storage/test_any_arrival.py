@@ -19,6 +19,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.types import DateTime
 
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.chassis.db.tables import EndedSession, Outbox
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Envelope, Event
@@ -134,6 +135,7 @@ def outcome(service: str) -> dict[str, Any]:
             if table.name not in UNCOMPARED
         }
         kept["told elsewhere"] = Counter(work.session.scalars(select(Outbox.type)))
+        del kept["told elsewhere"][ReferenceDataChanged.type_name()]  # it only expires a cache
         for reply in REPLIES & kept["told elsewhere"].keys():
             kept["told elsewhere"][reply] = 1
         if service in NEWS:

@@ -19,6 +19,7 @@ from deploy.local.demo.utilities import utilities
 from deploy.local.description import Description
 from deploy.local.processes import SERVICES
 from services.cases.contract.events.freezes import FreezeChanged
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.chassis import clock
 from services.chassis.messages import Envelope, events_exchange
 from services.chassis.transport.topology import subscriptions
@@ -38,6 +39,7 @@ EXPIRING = (
     ManualChanged,
     NewsPublished,
     PublicNoticePublished,
+    ReferenceDataChanged,
     SeminarPublished,
 )
 """The events on which the gateway expires its caches."""

@@ -1,4 +1,4 @@
-"""Fetches a case and the related data for its page with concurrent calls."""
+"""Fetches the data of a case page, with one call to each service."""
 
 from __future__ import annotations
 
@@ -13,20 +13,19 @@ from fastapi import Response
 from starlette.background import BackgroundTask
 
 from gateway.features.cases.changes import changes_by_item, sketch
-from gateway.features.cases.dialogue import recent_messages
 from gateway.features.cases.progress import is_closed_unapproved, progress_steps
 from gateway.platform.resources import GATEWAY
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of, type_of
 from gateway.ui.form_answers import answers_by_step
-from services.cases.contract.operations.deficiencies import GetSubmissions
 from services.cases.contract.operations.overview import MarkCaseSeen
-from services.cases.contract.operations.reading import GetCase, GetTimeline
+from services.cases.contract.operations.pages import LoadCasePage
 from services.cases.contract.types.case import CaseView, TimelineEntry
 from services.cases.contract.types.catalogue import CaseTypeView
 from services.cases.contract.types.deficiencies import SubmissionView
 from services.cases.contract.types.dialogue import Dialogue
+from services.cases.contract.types.pages import CasePageContent
 from services.documents.contract.operations import ListDocuments
 from services.documents.contract.types import DocumentView
 
@@ -46,6 +45,7 @@ class CasePageData:
     added: dict[str, Any] = field(default_factory=dict)
     """The context that other features add for their parts of the page."""
     versions: Sequence[SubmissionView] = ()
+    has_news: bool = False
 
     @property
     def values(self) -> dict[str, Any]:
@@ -147,16 +147,27 @@ def _by_purpose(unsent: Sequence[DocumentView]) -> dict[str, list[DocumentView]]
 
 async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
     """Fetch the data for a case page. Raises CaseNotFound."""
-    case, timeline, dialogue, documents = await asyncio.gather(
-        caller.call(GetCase(case_id=case_id)),
-        caller.call(GetTimeline(case_id=case_id)),
-        recent_messages(caller, case_id),
-        list_documents(caller, case_id),
+    content, documents = await asyncio.gather(
+        caller.call(LoadCasePage(case_id=case_id)), list_documents(caller, case_id)
     )
-    kind = await type_of(caller, case)
-    added = {name: x for load in _loaders() for name, x in (await load(caller, case)).items()}
-    versions = await _versions(caller, case)
-    return CasePageData(case, kind, timeline.items, dialogue, documents, added, versions)
+    return await with_type_and_parts(caller, content, documents)
+
+
+async def with_type_and_parts(
+    caller: Caller, content: CasePageContent, documents: list[DocumentView] | None
+) -> CasePageData:
+    """Add the case's type, and the context of the other features' parts."""
+    case = content.case
+    return CasePageData(
+        case,
+        await type_of(caller, case),
+        content.timeline,
+        content.dialogue,
+        documents,
+        {name: x for load in _loaders() for name, x in (await load(caller, case)).items()},
+        content.versions,
+        content.has_news,
+    )
 
 
 @cache
@@ -164,15 +175,6 @@ def _loaders() -> list[Callable[[Caller, CaseView], Awaitable[dict[str, Any]]]]:
     """Return the function `load` of each feature that has a module `case_page`."""
     found = sorted(GATEWAY.glob("features/*/case_page.py"))
     return [import_module(f"gateway.features.{each.parent.name}.case_page").load for each in found]
-
-
-async def _versions(caller: Caller, case: CaseView) -> list[SubmissionView]:
-    """Return the submissions if a reply may have changed the form, and the caller may read them."""
-    items = (item for letter in case.deficiencies for item in letter.items)
-    if case.standing == "former" or not any(item.target and item.answered_at for item in items):
-        return []
-    found = await or_none(caller.call(GetSubmissions(case_id=case.case_id)))
-    return found.items if found else []
 
 
 async def list_documents(caller: Caller, case_id: str) -> list[DocumentView] | None:
@@ -186,11 +188,12 @@ async def documents_by_id(caller: Caller, case_id: str) -> dict[str, DocumentVie
     return {each.document_id: each for each in await list_documents(caller, case_id) or []}
 
 
-def mark_case_seen(response: Response, caller: Caller, case_id: str) -> Response:
-    """Add a background task that marks the case as seen after the response is sent."""
+def mark_case_seen(response: Response, caller: Caller, data: CasePageData) -> Response:
+    """If the case has news, mark it as seen after the response is sent."""
 
     async def remember() -> None:
-        await or_none(caller.call(MarkCaseSeen(case_id=case_id), step="seen"))
+        await or_none(caller.call(MarkCaseSeen(case_id=data.case.case_id), step="seen"))
 
-    response.background = BackgroundTask(remember)
+    if data.has_news:
+        response.background = BackgroundTask(remember)
     return response

@@ -1,4 +1,4 @@
-"""Fetches, sends and marks as read the messages on a case page."""
+"""Sends and marks as read the messages on a case page."""
 
 from __future__ import annotations
 
@@ -8,17 +8,11 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.forms import read_form, validate, with_idempotency_key
 from gateway.ui.uploads import upload_files
-from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
+from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
 from services.cases.contract.types.dialogue import Dialogue
 
-MAX_SHOWN = 30
 FIELDS = {"text": "message_text", "kind": "message_kind"}
 """Maps request fields to form fields, which are prefixed as other forms also have `text`."""
-
-
-async def recent_messages(caller: Caller, case_id: str) -> Dialogue | None:
-    """Return the case's latest messages, or None if they are unavailable."""
-    return await or_none(caller.call(ListMessages(case_id=case_id, limit=MAX_SHOWN)))
 
 
 async def mark_messages_read(caller: Caller, case_id: str, shown: Dialogue | None) -> None:

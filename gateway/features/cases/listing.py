@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -10,12 +9,8 @@ from urllib.parse import urlencode
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller
 from gateway.ui.forms import validate
 from services.cases.contract.case_numbers import is_case_number
-from services.cases.contract.operations.catalogue import ListCaseTypes
-from services.cases.contract.operations.overview import ListViews
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.overview import CaseFilters
 
@@ -114,23 +109,6 @@ class Listing:
         """Build the request for the current page of cases. Raises InvalidRequest."""
         requested = self.filters.model_dump()
         return validate(ListCases, {**requested, "cursor": self.query.cursor, "limit": limit})
-
-
-async def list_context(caller: Caller, listing: Listing) -> dict[str, Any]:
-    """Return the template context around a case list: tabs, case types and saved views."""
-    types, saved = await asyncio.gather(
-        or_none(caller.call(ListCaseTypes(utility=caller.utility))),
-        or_none(caller.call(ListViews())),
-    )
-    return {
-        "types": types.items if types else [],
-        "saved": [(kept, view_address(kept.filters)) for kept in saved.items] if saved else [],
-        "listing": listing,
-        "views": listing.views,
-        "view": listing.view,
-        "q": listing.query.q,
-        "query": listing.query.address,
-    }
 
 
 def view_address(filters: CaseFilters) -> str:

@@ -9,7 +9,7 @@ from urllib.parse import parse_qs
 from fastapi import Query, Request, Response
 
 from gateway.features.cases.case_page_data import list_documents
-from gateway.features.cases.dialogue import MAX_SHOWN, mark_messages_read
+from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.listing import FILTERS, Listing, ListingQuery, View
 from gateway.platform.session import SignedIn
 from gateway.ui.forms import read_form, submit
@@ -21,6 +21,7 @@ from services.cases.contract.operations.maps import GetCaseMap
 from services.cases.contract.operations.overview import DropView, SaveView
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.catalogue import MOST_FILES
+from services.cases.contract.types.pages import MAX_MESSAGES
 
 router = shared_pages()
 SINGLE_FILTERS = {"vis", "q", *FILTERS} - {"status"}
@@ -35,7 +36,7 @@ async def show_messages(
 ) -> Response:
     """Show the messages before the cursor. Their files are named only on the case page."""
     case = await caller.call(GetCase(case_id=case_id))
-    shown = await caller.call(ListMessages(case_id=case_id, cursor=cursor, limit=MAX_SHOWN))
+    shown = await caller.call(ListMessages(case_id=case_id, cursor=cursor, limit=MAX_MESSAGES))
     await mark_messages_read(caller, case_id, shown)
     return await page(request, caller, "shared/messages.html", case=case, dialogue=shown, by_id={})
 

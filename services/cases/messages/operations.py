@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from services.cases.case.locked import LockedCase
 from services.cases.contract.operations.context import ListColleagues
 from services.cases.contract.operations.dialogue import (
@@ -18,7 +16,7 @@ from services.cases.contract.types.context import Colleagues
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry, ReadMark
 from services.cases.contract.types.parties import PersonRef
 from services.cases.messages import store, writing
-from services.cases.model import CaseMessage, MessageReading
+from services.cases.model import CaseMessage
 from services.cases.store import cases, dialogue
 from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
@@ -27,9 +25,9 @@ from services.chassis.messages import Nothing
 @autocommit
 def list_messages(request: ListMessages, work: Work) -> Dialogue:
     """Return the latest page of a case's messages, or older ones by cursor. Raises CaseNotFound."""
-    cases.ensure_visible(work, request.case_id)
+    cases.get(work, request.case_id)
     messages, older = dialogue.list_page(work.session, work.actor, request)
-    page = Dialogue(items=_entries(work, messages), next=older)
+    page = Dialogue(items=[_entry(each, work.actor.user_id) for each in messages], next=older)
     return cases.masked(work, request.case_id, page) if messages else page
 
 
@@ -43,7 +41,7 @@ def send_message(request: SendMessage, work: Work) -> DialogueEntry:
 
     Raises CaseNotFound, RoleMissing, NotYourPart, ActionNotOpen, InvalidRequest, DocumentNotReady.
     """
-    return _entries(work, [writing.write(work, request)])[0]
+    return _entry(writing.write(work, request), work.actor.user_id)
 
 
 def settle_question(request: SettleQuestion, work: Work) -> CaseView:
@@ -75,13 +73,8 @@ def read_messages(request: ReadMessages, work: Work) -> Nothing:
     return Nothing()
 
 
-def _entries(work: Work, messages: Sequence[CaseMessage]) -> list[DialogueEntry]:
-    """Build message views with their read receipts, which are loaded in one query."""
-    marks = dialogue.list_readings(work.session, messages)
-    return [_entry(message, marks[message.id], work.actor.user_id) for message in messages]
-
-
-def _entry(message: CaseMessage, marks: list[MessageReading], reader: str) -> DialogueEntry:
+def _entry(message: CaseMessage, reader: str) -> DialogueEntry:
+    marks = message.readings
     return DialogueEntry(
         message_id=message.id,
         number=message.number,

@@ -54,13 +54,16 @@ def lock_due(session: Session, at: datetime) -> list[tuple[MessageNotice, Case]]
 
 
 def list_colleagues(session: Session, actor: Actor) -> list[PersonRef]:
-    """Return the utility's other active staff who may read cases, sorted by name."""
+    return [x for x in list_readers(session, actor.utility) if x.person_id != actor.user_id]
+
+
+def list_readers(session: Session, utility: str) -> list[PersonRef]:
+    """Return the utility's active staff who may read cases, sorted by name."""
     found = session.execute(
         select(KnownPerson.person_id, KnownPerson.name)
         .where(
             KnownPerson.active,
-            KnownPerson.person_id != actor.user_id,
-            KnownPerson.staff_of.contains([actor.utility]),
+            KnownPerson.staff_of.contains([utility]),
             KnownPerson.staff_roles.has_any(array(STAFF_READERS)),
         )
         .order_by(KnownPerson.name, KnownPerson.person_id)

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from services.cases.contract.types.dialogue import MessageKind, Side
 from services.cases.contract.types.parties import FirmRef, PersonRef
@@ -44,6 +44,9 @@ class CaseMessage(Base):
     """Whether the message arrived as an e-mail reply."""
     mentioned: Mapped[list[Any]] = mapped_column(default=list)
     """The colleagues named in an internal note, as `PersonRef` objects."""
+    readings: Mapped[list[MessageReading]] = relationship(
+        viewonly=True, order_by=lambda: (MessageReading.at, MessageReading.person_id)
+    )
 
     @property
     def by(self) -> PersonRef:

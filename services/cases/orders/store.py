@@ -2,12 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from datetime import date
 from functools import cache
 from typing import Any
 
-from sqlalchemy import Executable, Select, Text, bindparam, literal_column, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Executable,
+    Select,
+    Text,
+    any_,
+    bindparam,
+    func,
+    literal_column,
+    or_,
+    select,
+    union_all,
+)
 from sqlalchemy.orm import load_only
 
 from services.cases.domain.transitions.base import BUILDING
@@ -36,21 +48,13 @@ def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[t
 
 
 @cache
-def _starting(side: Side, shared: bool) -> Select[Case, str]:
+def _starting(side: Side) -> Executable:
     """Not prepared: the best index depends on the size of the firm."""
     zone = bindparam("zone", type_=Text)
-    return (
-        select(Case, _STARTS_ON)
-        .where(
-            in_list_of(side, shared=shared),
-            TO_BE_BUILT,
-            _STARTS_ON.between(bindparam("first"), bindparam("last")),
-            or_(zone == "", Case.zone == zone),
-        )
-        .options(_LOAD_CALENDAR_COLUMNS)
-        .order_by(_STARTS_ON, Case.id)
-        .limit(MAX_ENTRIES)
-    )
+    in_period = _STARTS_ON.between(bindparam("first"), bindparam("last"))
+    ids = select(Case.id).where(TO_BE_BUILT, in_period, or_(zone == "", Case.zone == zone))
+    chosen = Case.id == _in_calendar(side, ids.order_by(_STARTS_ON, Case.id))
+    return select(Case, _STARTS_ON).where(chosen).options(_LOAD_CALENDAR_COLUMNS)
 
 
 def list_owing(work: Work, first: date, last: date) -> list[Case]:
@@ -59,22 +63,17 @@ def list_owing(work: Work, first: date, last: date) -> list[Case]:
 
 
 @cache
-def _owing(side: Side, shared: bool) -> Executable:
+def _owing(side: Side) -> Executable:
     """Not prepared: a generic plan reads the deadlines of the whole utility."""
-    return (
-        select(Case)
-        .where(
-            in_list_of(side, shared=shared),
-            Case.waiting_on == "firm",
-            Case.status.in_(["information_requested", *sorted(BUILDING)]),
-            Case.due_at.is_not(None),
-            Case.due_order > bindparam("start"),  # equal to `due_at` here, and indexed
-            Case.due_order <= bindparam("end"),
-        )
-        .options(_LOAD_CALENDAR_COLUMNS)
-        .order_by(Case.due_at, Case.id)
-        .limit(MAX_ENTRIES)
+    ids = select(Case.id).where(
+        Case.waiting_on == "firm",
+        Case.status.in_(["information_requested", *sorted(BUILDING)]),
+        Case.due_at.is_not(None),
+        Case.due_order > bindparam("start"),  # equal to `due_at` here, and indexed
+        Case.due_order <= bindparam("end"),
     )
+    chosen = Case.id == _in_calendar(side, ids.order_by(Case.due_at, Case.id))
+    return select(Case).where(chosen).options(_LOAD_CALENDAR_COLUMNS)
 
 
 def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
@@ -83,33 +82,30 @@ def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
 
 
 @cache
-def _duties(side: Side, shared: bool) -> Executable:
+def _duties(side: Side) -> Executable:
+    is_due = Duty.due_at > bindparam("start"), Duty.due_at <= bindparam("end")
+    ids = select(Duty.id).join(Case).where(Duty.answered_at.is_(None), *is_due)
+    chosen = Duty.id == _in_calendar(side, ids.order_by(Duty.due_at, Duty.id))
     return planned_with_constants(
-        select(Duty, Case)
-        .join(Case, Case.id == Duty.case_id)
-        .where(
-            in_list_of(side, shared=shared),
-            Duty.answered_at.is_(None),
-            Duty.due_at > bindparam("start"),
-            Duty.due_at <= bindparam("end"),
-        )
-        .options(_LOAD_CALENDAR_COLUMNS)
-        .order_by(Duty.due_at, Duty.id)
-        .limit(MAX_ENTRIES)
+        select(Duty, Case).join(Case).where(chosen).options(_LOAD_CALENDAR_COLUMNS)
     )
+
+
+def _in_calendar(side: Side, ids: Select[str]) -> ColumnElement[Any]:
+    """Match any of the first ids from the actor's own cases, or from those that they are party to.
+
+    The two are selected separately, because they use separate indexes.
+    """
+    parts = (
+        ids.where(in_list_of(side, shared=shared)).limit(MAX_ENTRIES).correlate(None)
+        for shared in (False, True)
+    )
+    return any_(func.array(union_all(*parts).scalar_subquery()))
+
+
+def _run(work: Work, statement: Callable[[Side], Executable], values: dict[str, Any]) -> Any:
+    return work.session.execute(statement(side_of(work.actor)), parameters(work.actor) | values)
 
 
 def _instants(first: date, last: date) -> dict[str, Any]:
     return {"start": start_of_day(first), "end": end_of_day(last)}
-
-
-def _run(
-    work: Work, statement: Callable[[Side, bool], Executable], values: dict[str, Any]
-) -> Iterator[Any]:
-    """Yield the rows for the actor's own cases, then for those that their firm is a party to.
-
-    The two are queried separately, because they use separate indexes.
-    """
-    side = side_of(work.actor)
-    for shared in (False, True) if side == "firm" else (False,):
-        yield from work.session.execute(statement(side, shared), parameters(work.actor) | values)

@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import cache
 from typing import NamedTuple
 
-from sqlalchemy import Select, Text, bindparam, select
+from sqlalchemy import Select, Text, bindparam, exists, literal_column, select
 from sqlalchemy.orm import Session
 
 from services.cases.contract.errors import CaseNotFound
@@ -16,7 +16,7 @@ from services.cases.contract.types.parties import CaseLink, ZoneView
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
 from services.cases.domain.withheld import View, shown_to
-from services.cases.model import Case, CaseHistory
+from services.cases.model import Case, CaseDocument, CaseHistory
 from services.cases.store.access import (
     Side,
     access_level_of,
@@ -25,9 +25,9 @@ from services.cases.store.access import (
     visible,
     visible_to,
 )
-from services.chassis.db.planned import PLANNED, run_planned, sql_of
-from services.chassis.db.reads import record_case_read
-from services.chassis.db.work import Work
+from services.chassis.db.planned import PLANNED, run_planned
+from services.chassis.db.reads import IS_LOGGED, read_parameters, record_case_read
+from services.chassis.db.work import Work, once_per_read
 from services.chassis.messages import Actor
 
 _ONE_OF_UTILITY = (
@@ -51,6 +51,7 @@ SELECT EXISTS (SELECT FROM letter WHERE case_id = %(case_id)s),
         WHERE utility = %(utility)s AND starts_at <= %(at)s AND ends_at > %(at)s),
     (SELECT status FROM known_firm WHERE firm_id = %(applicant)s AND utility = %(utility)s),
     (SELECT opens_at FROM utility_rules WHERE utility = %(utility)s),
+    (SELECT at FROM case_seen WHERE person_id = %(me)s AND case_id = %(case_id)s),
     (SELECT json_build_object('code', code, 'name', name, 'email', email, 'phone', phone)
         FROM zone WHERE utility = %(utility)s AND code = %(zone)s)
 """
@@ -67,6 +68,13 @@ _HISTORY = (
     .limit(MAX_HISTORY_ENTRIES)
     .execution_options(**PLANNED)
 )
+_HISTORY_FOR_FIRM = _HISTORY.where(
+    ~exists().where(
+        CaseDocument.case_id == CaseHistory.case_id,
+        CaseDocument.document_id == literal_column("case_history.facts ->> 'document_id'"),
+        CaseDocument.shielded,
+    )
+)
 
 
 def get(work: Work, case_id: str) -> Case:
@@ -77,39 +85,24 @@ def get(work: Work, case_id: str) -> Case:
     return case
 
 
+@once_per_read
 def read(work: Work, case_id: str) -> Case | None:
     """Return the case and log the read, or return None if the actor may not see it."""
-    case = find(work, case_id)
-    if case and case.submitted_at:
-        record_case_read(work, case_id)
-    return case
+    values = {**parameters(work.actor), **read_parameters(work, case_id), "case_id": case_id}
+    found = work.session.execute(_one_to_read(side_of(work.actor)), values).one_or_none()
+    if found and found[0].submitted_at:
+        record_case_read(work, case_id, is_logged=found[1])
+    return found[0] if found else None
+
+
+@cache
+def _one_to_read(side: Side) -> Select[Case, bool]:
+    return _one_visible(side, lock=False).add_columns(IS_LOGGED)
 
 
 def find(work: Work, case_id: str) -> Case | None:
     """Return a case that the actor may see, unlogged: to refer to it, not to show it."""
     return _select_visible(work, case_id, lock=False)
-
-
-def is_visible(work: Work, case_id: str) -> bool:
-    """Return whether the actor may see the case, and log the read, without loading the case."""
-    requested = {**parameters(work.actor), "case_id": case_id}
-    found = run_planned(work.session, _is_visible(side_of(work.actor)), requested)
-    if found and found[0][0]:
-        record_case_read(work, case_id)
-    return bool(found)
-
-
-def ensure_visible(work: Work, case_id: str) -> None:
-    """Raise CaseNotFound unless the actor may see the case."""
-    if not is_visible(work, case_id):
-        raise CaseNotFound
-
-
-@cache
-def _is_visible(side: Side) -> str:
-    return sql_of(
-        select(Case.submitted_at).where(Case.id == bindparam("case_id"), visible_to(side).is_(True))
-    )
 
 
 def find_by_number(work: Work, number: str) -> Case | None:
@@ -215,9 +208,12 @@ class RelatedRows(NamedTuple):
     status, and not that of the firm that took over its cases.
     """
     utility_opens_at: datetime | None
+    seen_at: datetime | None
+    """When the actor last viewed the case."""
     zone: ZoneView | None
 
 
+@once_per_read
 def find_related(work: Work, case: Case, actor: Actor) -> RelatedRows:
     """Check in one query which tables hold rows for the case, so that empty ones can be skipped.
 
@@ -227,7 +223,7 @@ def find_related(work: Work, case: Case, actor: Actor) -> RelatedRows:
     applicant = actor.firm_id if own else case.firm.firm_id
     requested = {"case_id": case.id, "utility": case.utility, "zone": case.zone, "at": work.now}
     [(*found, zone)] = run_planned(
-        work.session, _FIND_RELATED, {**requested, "applicant": applicant}
+        work.session, _FIND_RELATED, {**requested, "applicant": applicant, "me": actor.user_id}
     )
     return RelatedRows._make([*found, ZoneView(**zone) if zone else None])
 
@@ -242,18 +238,18 @@ def next_number(session: Session, utility: str, at: datetime) -> str:
     return f"VA-{counter['year']}-{last:06d}"
 
 
+def list_history_for_firm(session: Session, case_id: str) -> Sequence[CaseHistory]:
+    """Return the history without the entries about shielded documents."""
+    return session.scalars(_HISTORY_FOR_FIRM, {"case_id": case_id}).all()
+
+
 def list_history(session: Session, case_id: str) -> Sequence[CaseHistory]:
     """Return the history entries of a case, oldest first."""
     return session.scalars(_HISTORY, {"case_id": case_id}).all()
 
 
-_WITHHELD = (
-    select(Case.withheld).where(Case.id == bindparam("case_id")).execution_options(**PLANNED)
-)
-
-
 def masked(work: Work, case_id: str, view: View) -> View:
-    """Return a view without what is shielded from the actor, for a case that is not loaded."""
+    """Return a view without what is shielded from the actor, even if the case was transferred."""
     if work.actor.audience != "contractor":
         return view
-    return shown_to(work.actor, work.session.scalar(_WITHHELD, {"case_id": case_id}), view)
+    return shown_to(work.actor, work.session.get_one(Case, case_id).withheld, view)

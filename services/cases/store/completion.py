@@ -18,9 +18,10 @@ from services.cases.model.case_indexes import OWING
 from services.cases.store.access import visible
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, once_per_read
 
 
+@once_per_read
 def list_deliveries(session: Session, case_id: str) -> dict[str, DeliveredItem]:
     """Return the case's documentation rows by item; an untouched item has no row."""
     rows = session.scalars(select(DeliveredItem).where(DeliveredItem.case_id == case_id))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from functools import cache
 from typing import Any
@@ -19,7 +19,7 @@ from sqlalchemy import (
     select,
 )
 from sqlalchemy.dialects.postgresql import insert
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session, aliased, joinedload
 
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.types.dialogue import Side
@@ -49,25 +49,26 @@ def list_page(
     session: Session, actor: Actor, wanted: ListMessages
 ) -> tuple[Sequence[CaseMessage], str | None]:
     """Return the latest messages before the cursor, oldest first, and the cursor for older ones."""
-    before = int(wanted.cursor) if wanted.cursor else None
+    before = int(wanted.cursor) if wanted.cursor else 2**31 - 1
     requested = {"case_id": wanted.case_id, "before": before, "limit": wanted.limit + 1}
-    newest = session.scalars(_newest(actor.audience), requested).all()
+    newest = session.scalars(_newest(actor.audience), requested).unique().all()
     shown, older = paginate(newest, wanted.limit, lambda last: str(last.number))
     return shown[::-1], older
 
 
 @cache
 def _newest(audience: Audience) -> Select[CaseMessage]:
-    before = bindparam("before", type_=CaseMessage.number.type)
     return (
         select(CaseMessage)
         .where(
             CaseMessage.case_id == bindparam("case_id"),
             readable_by(audience),
-            or_(before.is_(None), CaseMessage.number < before),
+            CaseMessage.number < bindparam("before"),
         )
         .order_by(CaseMessage.number.desc())
         .limit(bindparam("limit"))
+        .options(joinedload(CaseMessage.readings))
+        .execution_options(**PLANNED)
     )
 
 
@@ -131,23 +132,6 @@ def mark_read(work: Work, case: Case, up_to: int) -> int:
     ]
     work.session.execute(insert(MessageReading).values(rows).on_conflict_do_nothing())
     return len(ids)
-
-
-def list_readings(
-    session: Session, messages: Collection[CaseMessage]
-) -> dict[str, list[MessageReading]]:
-    """Return the read receipts of each message, earliest first."""
-    readings: dict[str, list[MessageReading]] = {message.id: [] for message in messages}
-    if not readings:
-        return readings
-    rows = session.scalars(
-        select(MessageReading)
-        .where(MessageReading.message_id.in_(readings))
-        .order_by(MessageReading.at, MessageReading.person_id)
-    )
-    for row in rows:
-        readings[row.message_id].append(row)
-    return readings
 
 
 def count_unread(session: Session, actor: Actor, case_id: str) -> int:

@@ -14,7 +14,7 @@ from services.cases.contract.party_errors import FirmCannotTakePart
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model import KnownFirm, KnownPerson, KnownUtility
 from services.chassis.db.planned import PLANNED, run_planned
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, once_per_read
 from services.chassis.i18n import Language, as_language
 from services.chassis.messages import Actor
 from services.chassis.messages.modules import Module
@@ -74,6 +74,11 @@ def upsert_person(session: Session, person_id: str, revision: int, facts: dict[s
     return written.one_or_none() is not None
 
 
+def is_staff(session: Session, person_id: str) -> bool:
+    """Return whether the person has a position at any utility."""
+    return bool(session.scalar(select(KnownPerson.staff_of).filter_by(person_id=person_id)))
+
+
 def upsert_utility(session: Session, utility: str, sequence: int, **facts: Any) -> None:
     """Store a utility's details, unless an event with a later sequence number is already stored."""
     facts["sequence"] = sequence
@@ -115,12 +120,17 @@ def list_professions(session: Session, utility: str) -> list[str]:
     return session.scalar(_PROFESSIONS, {"utility": utility}) or []
 
 
-_IS_OFF = "SELECT true FROM known_utility WHERE utility = %(utility)s AND modules_off ? %(module)s"
+_MODULES_OFF = "SELECT modules_off FROM known_utility WHERE utility = %(utility)s"
 
 
 def uses(session: Session, utility: str, module: Module) -> bool:
     """Return whether the utility has the module switched on."""
-    return not run_planned(session, _IS_OFF, {"utility": utility, "module": module})
+    return module not in _list_modules_off(session, utility)
+
+
+@once_per_read
+def _list_modules_off(session: Session, utility: str) -> list[str]:
+    return [x for (off,) in run_planned(session, _MODULES_OFF, {"utility": utility}) for x in off]
 
 
 def ensure_used(work: Work, module: Module) -> None:

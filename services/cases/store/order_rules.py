@@ -14,12 +14,14 @@ from services.cases.contract.types.orders import OrderRules
 from services.cases.domain.deadlines import local_day
 from services.cases.model import OrderSetup
 from services.chassis.db.planned import PLANNED
+from services.chassis.db.work import once_per_read
 
 _OF_UTILITY = (
     select(OrderSetup).filter_by(utility=bindparam("utility")).execution_options(**PLANNED)
 )
 
 
+@once_per_read
 def get(session: Session, utility: str) -> OrderRules:
     """Return the utility's current order rules, without locking."""
     return view(session.scalar(_OF_UTILITY, {"utility": utility}))

@@ -18,7 +18,7 @@ from services.cases.store.access import side_of, visible
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
 from services.chassis.db.planned import PLANNED
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, once_per_read
 from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, start_of_day
 
@@ -48,6 +48,7 @@ def get(work: Work, order_id: str) -> WorkOrder:
     return order
 
 
+@once_per_read
 def list_of_case(session: Session, case_id: str) -> Sequence[WorkOrder]:
     """Return a case's orders by start time, unscheduled orders last."""
     return session.scalars(

@@ -174,6 +174,17 @@ def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     return rows, cursor
 
 
+def first_pages(work: Work, lists: Sequence[ListCases]) -> list[list[ListedCase]]:
+    """Return the first page of each list, reading all their rows in one statement. Ignores `q`."""
+    pages = []
+    for wanted in lists:
+        listing = _Listing.of(work, wanted)
+        hits = listing.run(_listed(listing.shape, listing.wanted.sort, continued=False))
+        pages.append([case_id for case_id, _key in hits[: wanted.limit]])
+    rows = {row.id: row for row in list_rows.read(work, [x for ids in pages for x in ids])}
+    return [[rows[case_id] for case_id in ids if case_id in rows] for ids in pages]
+
+
 def count(work: Work, wanted: ListCases) -> int:
     """Count the cases on all pages of a list, stopping at `MAX_TOTAL` + 1."""
     listing = _Listing.of(work, wanted.model_copy(update={"cursor": ""}))

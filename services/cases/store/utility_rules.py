@@ -12,6 +12,7 @@ from services.cases.contract.errors import NoSuchCaseType
 from services.cases.contract.types.rules import RulesView
 from services.cases.model import UtilityRules
 from services.chassis.db.planned import PLANNED, run_planned
+from services.chassis.db.work import once_per_read
 
 _IS_WITHHELD = """
 SELECT true FROM utility_rules WHERE utility = %(utility)s AND not_offered ? %(code)s
@@ -22,6 +23,7 @@ _OF_UTILITY = (
 )
 
 
+@once_per_read
 def get(session: Session, utility: str) -> RulesView:
     """Return the utility's rules.
 

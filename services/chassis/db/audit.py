@@ -21,11 +21,6 @@ START = "0" * 64
 _HASHED = (
     *("previous", "id", "chain", "position", "at", "utility", "actor", "trace", "tag", "facts"),
 )
-_RECENT = """
-SELECT true FROM audit WHERE chain = %(chain)s AND tag = %(tag)s
-    AND actor ->> 'user_id' = %(user)s AND at + interval '0' > %(since)s LIMIT 1
-"""
-"""The sum keeps the planner on the chain's index; that on `at` covers everyone's entries."""
 _LOCK_HEADS = """
 INSERT INTO audit_head (chain, position, hash)
 SELECT chain, 0, %(start)s FROM unnest(%(chains)s::text[]) AS chain ORDER BY chain
@@ -95,12 +90,6 @@ def _fingerprint(entry: Mapping[str, Any]) -> str:
     ]
     written = json.dumps(values, sort_keys=True, ensure_ascii=False, separators=(",", ":"))
     return hashlib.sha256(written.encode()).hexdigest()
-
-
-def has_entry(session: Session, chain: str, tag: str, actor: Actor, since: datetime) -> bool:
-    """Return whether the actor has a recent entry with this tag about an object."""
-    values = {"chain": chain, "tag": tag, "user": actor.user_id, "since": since}
-    return bool(run_planned(session, _RECENT, values))
 
 
 def breaks(session: Session, chain: str) -> list[str]:

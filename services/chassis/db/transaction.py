@@ -15,7 +15,7 @@ from sqlalchemy.pool import ConnectionPoolEntry
 from services.chassis import clock, faults
 from services.chassis.connections import database_arguments
 from services.chassis.db.planned import plan_marked
-from services.chassis.db.work import Work
+from services.chassis.db.work import READ_RESULTS, Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Refusal
 from services.chassis.settings import settings
@@ -59,6 +59,7 @@ def read(actor: Actor, *, trace: str) -> Iterator[Work]:
     savepoints or SET LOCAL. Raises RuntimeError if it leaves rows, events or audit entries to save.
     """
     with plain_connection() as connection, Session(connection, autoflush=False) as session:
+        session.info[READ_RESULTS] = {}
         work = Work(session=session, actor=actor, now=clock.now(), trace=trace or new_id())
         yield work
         if any(work.pending.length) or session.new or session.dirty or session.deleted:

@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, TypeVar
+from functools import wraps
+from typing import Any, TypeVar, cast
 
 from sqlalchemy.orm import DeclarativeBase, Session
 
@@ -19,12 +20,32 @@ from services.chassis.metrics import EVENTS_EMITTED
 
 E = TypeVar("E", bound=Event)
 Operation = TypeVar("Operation", bound=Callable[..., Any])
+READ_RESULTS = "read_results"
 
 
 def autocommit(query: Operation) -> Operation:
     """Mark a frequent query to be run without a transaction; see `transaction.read`."""
     vars(query)["autocommit"] = True
     return query
+
+
+def once_per_read(query: Operation) -> Operation:
+    """Cache a query's result for the rest of an `autocommit` operation, which changes nothing.
+
+    The query's first argument is the `Work` or its session, and the others must be hashable.
+    """
+
+    @wraps(query)
+    def cached(on: Work | Session, *args: Any, **options: Any) -> Any:
+        results = (on.session if isinstance(on, Work) else on).info.get(READ_RESULTS)
+        if results is None:
+            return query(on, *args, **options)
+        key = (query, args, *options.items())
+        if key not in results:
+            results[key] = query(on, *args, **options)
+        return results[key]
+
+    return cast("Operation", cached)
 
 
 @dataclass
@@ -124,9 +145,13 @@ class Work:
             emitted = [each for each in self.pending.events if each["type"] == event.type_name()]
         return event.model_validate(emitted[-1]["data"])
 
-    def commit(self) -> None:
-        """Write the buffered rows and commit atomically. Only `transaction.begin` calls this."""
+    def flush(self) -> None:
+        """Write the changed and the buffered rows. Only the chassis calls this."""
         self.pending.take_unflushed(self.session)
         self.session.flush()
         self.pending.write(self.session)
+
+    def commit(self) -> None:
+        """Write the buffered rows and commit atomically. Only `transaction.begin` calls this."""
+        self.flush()
         self.session.commit()

@@ -107,7 +107,7 @@ class _Writer:
         with begin(self._by) as work:
             if (case := work.session.get(CaseAccess, case_id)) is None:
                 return None  # disposed of since the page was read
-            folder = cases.load_folder(work.session, case)
+            folder = cases.load_folders(work.session, [case.case_id])[case.case_id]
             entries = cases.list_entries(work.session, case_id)
         # Different numbers can have the same portable form, such as 2019/12 and 2019-12.
         name = messages.portable_name(f"{(case.number or '')[:40]} {case_id[-12:]}")

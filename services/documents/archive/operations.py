@@ -28,15 +28,19 @@ from services.documents.contract.archive import (
     Requeued,
 )
 from services.documents.contract.errors import AlreadyFiled, NotQueued, NotSendable
+from services.documents.contract.operations import ListDocuments
 from services.documents.contract.operations.archive import (
     ConfirmHandover,
     GetArchiveSettings,
     GetCaseArchive,
     ListHandovers,
+    LoadCaseDocuments,
     ResendHandover,
     ResendHandovers,
     SetArchiveSettings,
 )
+from services.documents.contract.types import CaseDocuments
+from services.documents.journal.operations.journal import list_documents
 from services.documents.model import ArchiveEntry, ArchiveSettings, Document
 from services.documents.settings import documents_settings
 from services.documents.store import cases, documents
@@ -78,6 +82,13 @@ def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
     found = desk.list_needing_attention(work.session, utility, work.now, after, request.limit + 1)
     items, following = paginate(found, request.limit, lambda last: cursors.write(last.document_id))
     return HandoverPage(counts=desk.count(work.session, utility), items=items, next=following)
+
+
+@autocommit
+def load_case_documents(request: LoadCaseDocuments, work: Work) -> CaseDocuments:
+    journal = list_documents(ListDocuments(case_id=request.case_id), work)
+    known = archive_cases.find_number(work.session, request.case_id)
+    return CaseDocuments(items=journal.items, archive_number=known.number if known else "")
 
 
 @autocommit

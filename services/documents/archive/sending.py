@@ -1,4 +1,4 @@
-"""Sending of queued hand-overs. Each step is its own transaction, and any may be repeated.
+"""Sending of queued hand-overs. A batch is claimed, sent and recorded; any step may be repeated.
 
 A message is built from the entry's present data each time it is sent, so a shielding is never left
 out. The archive may have filed an earlier copy instead. `ArchiveEntry.amended_at` therefore keeps
@@ -8,11 +8,15 @@ its value from the first attempt, and an update follows if the entry has been am
 from __future__ import annotations
 
 import uuid
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
+from typing import Any, NamedTuple
 
-from services.chassis import faults
-from services.chassis.db.planned import PLANNED
+from sqlalchemy import select
+
+from services.chassis import clock, faults
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.logging import logger
@@ -29,12 +33,19 @@ from services.documents.archive.port import (
 from services.documents.archive.store import cases, queue, references
 from services.documents.archive.transitions import refuse
 from services.documents.contract.archive import HandoverCause
-from services.documents.model import ArchiveEntry, CaseAccess, Document
+from services.documents.model import ArchiveEntry, Document
 from services.documents.store import documents
 from services.documents.store.files import staging_folder
 
 log = logger(__name__)
 WORKER = Actor.system("documents-inspector", "")
+BATCH_SIZE = 10
+BATCH_SECONDS = 5.0
+"""No message is begun after this long, so that its data are fresh and its lease is long enough."""
+_CLAIMED = (
+    *("message_id", "copies", "amended_at", "has_end_date", "is_attempted", "kommunenr"),
+    *("attempts", "due_at"),
+)
 
 
 @dataclass(frozen=True)
@@ -45,6 +56,28 @@ class Claim:
     is_update: bool
     folder: messages.Folder
     entry: messages.Entry
+    before: Mapping[str, Any]
+    """The columns that the claim changed, to restore if no attempt is made."""
+
+    def reference(self, reference: str) -> dict[str, Any]:
+        """Return the row of an id by which replies may name the message."""
+        document = self.entry.document
+        return {
+            "reference": reference,
+            "utility": document.utility,
+            "case_id": document.case_id,
+            "document_id": document.id,
+            "message_id": self.message_id,
+            "is_update": self.is_update,
+        }
+
+
+class Outcome(NamedTuple):
+    """Why an attempt failed, or else the transport's id of the message."""
+
+    cause: HandoverCause | None = None
+    detail: str = ""
+    reference: str = ""
 
 
 def queue_entries() -> int:
@@ -56,66 +89,86 @@ def queue_entries() -> int:
 
 
 def send_next(archive: Archive) -> int:
-    """Send the next due hand-over. Returns 0 if there is none, or the archive is unavailable."""
+    """Send a batch of due hand-overs. Returns 0 if there is none, or the archive is unavailable."""
     with begin(WORKER) as work:
-        row = queue.lock_next(work.session, work.now)
-        if row is None:
-            return 0
-        claim = _claim(work, row)
-    if claim is None:
-        return 1
-    try:
-        with staging_folder() as scratch:
-            reference = archive.send(_build(claim, Path(scratch)))
-    except ArchiveRefusedError as error:
-        _record_failure(claim, error.cause, error.detail)
-    except FileMissingError:
-        _record_failure(claim, "file_missing", "")
-    except ArchiveUnavailableError as error:
-        _record_failure(claim, "unavailable", str(error))
-        return 0
-    except Exception as error:  # such as the object store; the entry's back-off lets others pass
-        log.exception("archive_not_sent", document_id=claim.entry.document.id)
-        _record_failure(claim, "unavailable", type(error).__name__)
-        return 0
-    else:
+        rows = queue.lock_due(work.session, work.now, BATCH_SIZE)
+        claims = _claim_all(work, rows) if rows else []
+    outcomes: dict[str, Outcome] = {}
+    until, is_available = clock.monotonic() + BATCH_SECONDS, True
+    for claim in claims:
+        outcome = outcomes[claim.entry.document.id] = _send(archive, claim)
+        is_available = outcome.cause != "unavailable"
+        if not is_available or clock.monotonic() > until:
+            break
+    if claims:
         faults.point("between-archive-and-row")
-        _record_sent(claim, reference)
-    return 1
+        _record(claims, outcomes)
+    return len(rows) if is_available else 0
 
 
-def _claim(work: Work, row: ArchiveEntry) -> Claim | None:
-    """Lease the hand-over, or refuse it and return None if no message can be sent."""
-    session, is_update = work.session, row.filed_at is not None
-    document = session.get(Document, row.document_id, execution_options=PLANNED)
-    case = session.get(CaseAccess, row.case_id, execution_options=PLANNED)
-    if document is None or case is None or document.removed_at:
-        session.delete(row)
-        return None
+def _claim_all(work: Work, rows: Sequence[ArchiveEntry]) -> list[Claim]:
+    """Lease the hand-overs for which a message can be sent, and refuse the others."""
+    session, ids = work.session, [row.document_id for row in rows]
+    found = {x.id: x for x in session.scalars(select(Document).where(Document.id.in_(ids)))}
+    shieldings = documents.find_shieldings(session, ids)
+    folders = cases.load_folders(session, {row.case_id for row in rows})
+    due_at = work.now + rules.lease(sum(each.size for each in found.values()))
+    claims = []
+    for row in rows:
+        document, folder = found.get(row.document_id), folders.get(row.case_id)
+        if document is None or folder is None or document.removed_at:
+            session.delete(row)
+        elif obstacle := _find_obstacle(row, document, folder):
+            refuse(row, *obstacle)
+        else:
+            entry = messages.Entry(document, shieldings.get(document.id))
+            claims.append(_claim(row, folder, entry, due_at))
+    references.add(session, [claim.reference(claim.message_id) for claim in claims])
+    return claims
+
+
+def _find_obstacle(
+    row: ArchiveEntry, document: Document, folder: messages.Folder
+) -> tuple[HandoverCause, str] | None:
     if document.state != "accepted":
-        refuse(row, "withdrawn")
-        return None
+        return "withdrawn", ""
     if row.filed_by:
-        refuse(row, "changed_after_manual")
-        return None
+        return "changed_after_manual", ""
     if row.message_id and row.copies >= len(rules.RECEIPT_WAITS):
-        refuse(row, "no_receipt")
-        return None
-    folder = cases.load_folder(session, case)
+        return "no_receipt", ""
     if folder.kommunenr and folder.settings is None:
-        refuse(row, "recipient", f"Municipality {folder.kommunenr} has no archive settings.")
-        return None
+        return "recipient", f"Municipality {folder.kommunenr} has no archive settings."
+    return None
+
+
+def _claim(
+    row: ArchiveEntry, folder: messages.Folder, entry: messages.Entry, due_at: datetime
+) -> Claim:
+    before, is_update = {name: getattr(row, name) for name in _CLAIMED}, row.filed_at is not None
     if row.message_id is None:
         row.message_id, row.copies = str(uuid.uuid4()), 0
-        references.add(session, row.message_id, row, row.message_id, is_update=is_update)
         if is_update or not row.is_attempted:
-            row.amended_at = document.amended_at
-    entry = messages.Entry(document, documents.find_shielding(session, document.id))
+            row.amended_at = entry.document.amended_at
     row.has_end_date |= bool(entry.shielding and entry.shielding.ends_on)
     row.is_attempted, row.kommunenr = True, folder.kommunenr
     row.attempts += 1
-    row.due_at = work.now + rules.lease(0 if is_update else document.size)
-    return Claim(row.message_id, is_update, folder, entry)
+    row.due_at = due_at
+    return Claim(row.message_id, is_update, folder, entry, before)
+
+
+def _send(archive: Archive, claim: Claim) -> Outcome:
+    try:
+        with staging_folder() as scratch:
+            return Outcome(reference=archive.send(_build(claim, Path(scratch))))
+    except ArchiveRefusedError as error:
+        return Outcome(error.cause, error.detail)
+    except FileMissingError:
+        return Outcome("file_missing")
+    except ArchiveUnavailableError as error:
+        return Outcome("unavailable", str(error))
+    except Exception as error:  # such as the object store; the entry's back-off lets others pass
+        log.exception("archive_not_sent", document_id=claim.entry.document.id)
+        return Outcome("unavailable", type(error).__name__)
 
 
 def _build(claim: Claim, scratch: Path) -> OutgoingMessage:
@@ -139,28 +192,33 @@ def _build(claim: Claim, scratch: Path) -> OutgoingMessage:
     )
 
 
-def _record_sent(claim: Claim, reference: str) -> None:
+def _record(claims: Sequence[Claim], outcomes: Mapping[str, Outcome]) -> None:
+    """Store the outcome of each attempt, and release the hand-overs that were not tried."""
     with begin(WORKER) as work:
-        row = queue.lock(work.session, claim.entry.document.id)
-        if row is None:
-            return
-        references.add(work.session, reference, row, claim.message_id, is_update=claim.is_update)
-        if _is_current(row, claim):
-            row.state, row.cause, row.detail = "sent", None, ""
-            row.copies += 1
-            row.due_at = max(row.due_at, work.now + rules.receipt_wait(row.copies))
+        rows = queue.lock_all(work.session, [claim.entry.document.id for claim in claims])
+        sent = []
+        for claim in claims:
+            row, outcome = rows.get(claim.entry.document.id), outcomes.get(claim.entry.document.id)
+            if row and outcome and outcome.reference:
+                sent.append(claim.reference(outcome.reference))
+            if row and _is_current(row, claim):
+                _settle(row, claim, outcome, work.now)
+        references.add(work.session, sent)
 
 
-def _record_failure(claim: Claim, cause: HandoverCause, detail: str) -> None:
-    with begin(WORKER) as work:
-        row = queue.lock(work.session, claim.entry.document.id)
-        if row is None or not _is_current(row, claim):
-            return
-        if cause == "unavailable":
-            row.cause, row.detail = cause, printable(detail)
-            row.due_at = work.now + rules.retry_pause(row.attempts)
-        else:
-            refuse(row, cause, detail)
+def _settle(row: ArchiveEntry, claim: Claim, outcome: Outcome | None, now: datetime) -> None:
+    if outcome is None:
+        for name, value in claim.before.items():
+            setattr(row, name, value)
+    elif outcome.cause is None:
+        row.state, row.cause, row.detail = "sent", None, ""
+        row.copies += 1
+        row.due_at = max(row.due_at, now + rules.receipt_wait(row.copies))
+    elif outcome.cause == "unavailable":
+        row.cause, row.detail = outcome.cause, printable(outcome.detail)
+        row.due_at = now + rules.retry_pause(row.attempts)
+    else:
+        refuse(row, outcome.cause, outcome.detail)
 
 
 def _is_current(row: ArchiveEntry, claim: Claim) -> bool:

@@ -244,6 +244,12 @@ class DocumentList(Message):
     items: list[DocumentView]
 
 
+class CaseDocuments(DocumentList):
+    """The journal of a case, and the case's number in the archive if it has one."""
+
+    archive_number: str = ""
+
+
 class CaseFile(Message):
     """An accepted document and its object store key. Internal to the gateway."""
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from sqlalchemy import or_, select, text, update
+from sqlalchemy import Select, or_, select, text, update
 from sqlalchemy.orm import Session
 
 from services.cases.contract.events.case_event import CaseEvent
@@ -15,7 +15,7 @@ from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.events.routing import CaseRouted
 from services.chassis.db.planned import PLANNED, run_planned
-from services.chassis.db.reads import record_case_read
+from services.chassis.db.reads import IS_LOGGED, read_parameters, record_case_read
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
 from services.chassis.messages import Actor
@@ -144,10 +144,7 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
 
     `or_previous` includes cases on which the actor's firm was replaced.
     """
-    seen = or_(visible_to(actor), previously_had_by(actor)) if or_previous else visible_to(actor)
-    found = session.scalars(
-        select(CaseAccess).where(CaseAccess.case_id == case_id, seen).execution_options(**PLANNED)
-    ).one_or_none()
+    found = session.scalar(_visible(actor, case_id, or_previous=or_previous))
     if found is None:
         raise CaseUnknown
     return found
@@ -155,10 +152,21 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
 
 def read(work: Work, case_id: str, *, or_previous: bool = False) -> CaseAccess:
     """Return a case like `find`, and log the read. Drafts and folders are not logged."""
-    found = find(work.session, work.actor, case_id, or_previous=or_previous)
-    if found.received and found.type:
-        record_case_read(work, case_id)
-    return found
+    query = _visible(work.actor, case_id, or_previous=or_previous).add_columns(IS_LOGGED)
+    found = work.session.execute(query, read_parameters(work, case_id)).one_or_none()
+    if found is None:
+        raise CaseUnknown
+    case: CaseAccess = found[0]
+    if case.received and case.type:
+        record_case_read(work, case_id, is_logged=found[1])
+    return case
+
+
+def _visible(actor: Actor, case_id: str, *, or_previous: bool) -> Select[CaseAccess]:
+    seen = or_(visible_to(actor), previously_had_by(actor)) if or_previous else visible_to(actor)
+    return (
+        select(CaseAccess).where(CaseAccess.case_id == case_id, seen).execution_options(**PLANNED)
+    )
 
 
 def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> LockedCase:

@@ -30,7 +30,7 @@ def usable_positions(work: Work, person_id: str, vouched_by: str) -> list[Staff]
 
     `vouched_by` is the utility whose SSO opened the session, or empty for a password login.
     """
-    given = provider_logins.utilities_of(work.session, person_id)
+    given = () if vouched_by else provider_logins.utilities_of(work.session, person_id)
     return [
         position
         for position in people.positions_of(work.session, person_id)

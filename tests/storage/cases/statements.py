@@ -7,14 +7,14 @@ from contextlib import contextmanager
 from typing import Any
 from unittest.mock import patch
 
-from sqlalchemy import event
+from sqlalchemy import Engine, event
 
 from services.chassis.db import planned
 from services.chassis.db.transaction import engine
 
 
 @contextmanager
-def observed(before: Callable[[str], None]) -> Iterator[None]:
+def observed(before: Callable[[str], None], *engines: Engine) -> Iterator[None]:
     """Call `before` with each SQL statement that is about to run, prepared or not."""
     prepare = planned._prepared
 
@@ -28,12 +28,15 @@ def observed(before: Callable[[str], None]) -> Iterator[None]:
         if not planned.is_planned(connection, statement, context):
             before(statement)
 
-    event.listen(engine(), "before_cursor_execute", on_other, insert=True)
+    engines = engines or (engine(),)
+    for each in engines:
+        event.listen(each, "before_cursor_execute", on_other, insert=True)
     try:
         with patch.object(planned, "_prepared", on_prepared):
             yield
     finally:
-        event.remove(engine(), "before_cursor_execute", on_other)
+        for each in engines:
+            event.remove(each, "before_cursor_execute", on_other)
 
 
 @contextmanager

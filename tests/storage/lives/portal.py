@@ -175,6 +175,10 @@ class Portal:
         }
 
     @property
+    def engines(self):
+        return self._engines.values()
+
+    @property
     def routes(self):
         return self._app.routes
 

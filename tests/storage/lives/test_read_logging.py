@@ -21,7 +21,7 @@ def test_every_route_that_reads_a_case_logs_it(life, reader, monkeypatch):
     life.approve()
     life.order("a", "tapping", clock.today() + timedelta(days=14))
     ids = {name: values[0] for name, values in life.ids.items()} | {"secret": life.links()[-1]}
-    monkeypatch.setattr("services.chassis.db.audit.has_entry", lambda *_: False)
+    monkeypatch.setattr("services.chassis.db.reads.INTERVAL", timedelta(days=-1))
     routes = [x for x in reader.routes if x.count("{") == 1 and not any(y in x for y in OF_NOTIFY)]
     routes = [x for x in routes if "{case_id}" in x or "{order_id}" in x or x == "/eier/{secret}"]
 

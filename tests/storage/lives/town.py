@@ -88,6 +88,9 @@ class Town:
         return self.portal.call(request, signer().sign(actor))
 
     def get(self, who, path):
+        """Request a path. A case page comes with the content of its closed sections."""
+        if re.fullmatch(r"/saker/[0-9a-f]{32}", path):
+            path += "?utvid=1"
         config, secret = gateway_settings(), self._secret(who)
         headers = {"Cookie": f"__Host-session={secret}"} if secret else {}
         if who.endswith("key"):

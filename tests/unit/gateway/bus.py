@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
+from gateway.platform.limits.admission import Admission
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.settings import Portal
 from services.chassis import clock
@@ -17,6 +18,7 @@ from services.identity.contract.operations.trail import RecordExport
 from services.identity.contract.types.api_keys import KeyScope
 from services.identity.contract.types.login import CheckedSession
 from tests.support import seeded
+from tests.unit.gateway.page_replies import page_replies
 
 
 @dataclass(frozen=True)
@@ -35,7 +37,9 @@ class Bus:
 
     def __init__(self) -> None:
         self.asked: list[Asked] = []
+        self.admission = Admission()
         self._answers: dict[type, Any] = {CheckSession: self._check, CheckApiKey: self._check_key}
+        self._answers |= page_replies(self._reply)
         self.answer(RecordExport, Nothing())
         self._sessions: dict[str, tuple[Portal, Actor]] = {}
         self._keys: dict[str, tuple[Actor, frozenset[KeyScope]]] = {}
@@ -108,6 +112,9 @@ class Bus:
         self, request: Request[Any], *, token: str = "", key: str = "", trace: str = ""
     ) -> Any:
         del trace
+        return self._reply(request, token, key)
+
+    def _reply(self, request: Request[Any], token: str = "", key: str = "") -> Any:
         self.asked.append(Asked(request, token, key))
         answer = self._answers.get(type(request), ServiceUnavailable(request.served_by()))
         if callable(answer):

@@ -31,7 +31,7 @@ async def show_case(request: Request, caller: Contractor, case_id: str) -> Respo
     data = await case_page_data(caller, case_id)
     if data.case.status == "draft":
         return await _resume(caller, data)
-    return mark_case_seen(await _page(request, caller, data), caller, case_id)
+    return mark_case_seen(await _page(request, caller, data), caller, data)
 
 
 @router.get("/saker/{case_id}/del")

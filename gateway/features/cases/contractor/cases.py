@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Annotated, get_args
+from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
-from gateway.features.cases.contractor.start_page import find_cases, show_start
-from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, list_context
-from gateway.platform.rpc import or_none
+from gateway.features.cases.contractor.start_page import show_start
+from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, view_address
+from gateway.features.cases.reference_data import reference_data
 from gateway.platform.session import Contractor
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import contractor_pages
-from services.cases.contract.operations.overview import ListFitters
+from services.cases.contract.operations.pages import LoadCaseList
 from services.cases.contract.operations.parties import (
     AnswerInvitation,
     ListFormerCases,
@@ -46,35 +46,27 @@ async def show_cases(
     if query == ListingQuery():
         return await show_start(request, caller)
     listing = Listing.of(query, VIEWS)
-    requested = listing.request(PAGE)
-    if request.headers.get("hx-request"):
-        found, others = await find_cases(caller, requested)
-        return fragment(
-            request,
-            caller,
-            "contractor/parts/case_list.html",
-            found=found,
-            others=others,
-            query=listing.query.address,
-            view=listing.view,
-            q=query.q,
-        )
-    (found, others), context, fitters = await asyncio.gather(
-        find_cases(caller, requested),
-        list_context(caller, listing),
-        or_none(caller.call(ListFitters())),
-    )
-    return await page(
-        request,
-        caller,
-        "contractor/cases.html",
-        found=found,
-        others=others,
-        statuses=get_args(Status),
-        tasks=get_args(FirmTask),
-        fitters=fitters.items if fitters else [],
-        **context,
-    )
+    rows_only = "hx-request" in request.headers
+    content = await caller.call(LoadCaseList(wanted=listing.request(PAGE), rows_only=rows_only))
+    values: dict[str, Any] = {
+        "found": content.found,
+        "others": content.shared,
+        "query": listing.query.address,
+        "view": listing.view,
+        "q": query.q,
+    }
+    if rows_only:
+        return fragment(request, caller, "contractor/parts/case_list.html", **values)
+    values |= {
+        "listing": listing,
+        "views": listing.views,
+        "statuses": get_args(Status),
+        "tasks": get_args(FirmTask),
+        "types": (await reference_data(request, caller)).types,
+        "fitters": content.fitters,
+        "saved": [(view, view_address(view.filters)) for view in content.views],
+    }
+    return await page(request, caller, "contractor/cases.html", **values)
 
 
 @router.get("/saker/invitasjoner")

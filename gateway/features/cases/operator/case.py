@@ -11,13 +11,19 @@ from typing import Annotated, Any
 from fastapi import Query, Request, Response
 
 from gateway.features.cases.case_forms import REASON_ONLY_MOVES
-from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
+from gateway.features.cases.case_page_data import (
+    CasePageData,
+    case_page_data,
+    mark_case_seen,
+    with_type_and_parts,
+)
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.main_action import ACCEPT, TAKE_NOTE, main_action
 from gateway.features.cases.objections import with_shown_messages
-from gateway.features.cases.operator.case_context import WRITERS, case_context, proposed_letter
+from gateway.features.cases.operator.case_context import WRITERS, finished_case, proposed_letter
 from gateway.features.cases.operator.letter_forms import letter_form_values
 from gateway.features.cases.photo_distances import photo_distances
+from gateway.features.cases.reference_data import reference_data
 from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
@@ -28,7 +34,7 @@ from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.viewer import viewed_document
 from services.cases.contract.operations.context import ReportPresence
-from services.cases.contract.operations.zones import ListCaseworkers, ListZones
+from services.cases.contract.operations.pages import LoadStaffCasePage
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
 from services.cases.contract.types.enums import Texts
@@ -36,7 +42,7 @@ from services.chassis import clock
 from services.chassis.i18n import last_day
 from services.chassis.messages import Actor
 from services.chassis.norway import add_weeks, push_to_working_day
-from services.documents.contract.operations.archive import GetCaseArchive
+from services.documents.contract.operations.archive import LoadCaseDocuments
 from services.documents.contract.types import DocumentView
 from services.identity.contract.operations.firms import GetContact
 from services.notify.contract.operations.deliveries import ListFailedDeliveries, ResendDelivery
@@ -48,7 +54,7 @@ Staff = Annotated[Caller, operator()]
 @router.get("/saker/{case_id}")
 async def show_case(request: Request, caller: Staff, case_id: str) -> Response:
     """Show a case and mark it as seen."""
-    return mark_case_seen(await case_page(request, caller, case_id), caller, case_id)
+    return await case_page(request, caller, case_id)
 
 
 @router.get("/saker/{case_id}/del")
@@ -65,7 +71,8 @@ async def show_parts(
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
     if changed:
-        values |= await letter_form_values(request, caller, values["case"])
+        content = await caller.call(LoadStaffCasePage(case_id=case_id))
+        values |= await letter_form_values(request, content)
         values["proposed_letter"] = await proposed_letter(caller, values["case"])
     template = "operator/parts/case_changed.html"
     return fragment(request, caller, template, with_moves=changed, **values)
@@ -97,37 +104,40 @@ async def resend(request: Request, caller: Staff, case_id: str, delivery_id: str
 
 async def case_page(request: Request, caller: Caller, case_id: str, **more: Any) -> Response:
     """Render the case page, preserving the deficiency letter rows of a rejected form."""
-    data, filing, seen, zones, people = await asyncio.gather(
-        case_page_data(caller, case_id),
-        or_none(caller.call(GetCaseArchive(case_id=case_id))),
-        viewed_document(request, caller, case_id),
-        or_none(caller.call(ListZones(outlines=False))),
-        or_none(caller.call(ListCaseworkers())),
-    )
-    letter_forms, context, contact, undelivered, _read = await asyncio.gather(
-        letter_form_values(request, caller, data.case),
-        case_context(request, caller, data.case),
-        or_none(caller.call(_contact_of(data.case))),
+    content, journal, undelivered, seen, choices = await asyncio.gather(
+        caller.call(LoadStaffCasePage(case_id=case_id)),
+        or_none(caller.call_with_retry(LoadCaseDocuments(case_id=case_id), "CaseUnknown")),
         or_none(caller.call(ListFailedDeliveries(case_id=case_id))),
-        mark_messages_read(caller, case_id, data.dialogue),
+        viewed_document(request, caller, case_id),
+        reference_data(request, caller),
     )
-    values = _values(caller, data) | letter_forms
-    values["case"] = with_shown_messages(data.case, data.dialogue, await read_form(request))
+    data, contact, letter, finished, _read = await asyncio.gather(
+        with_type_and_parts(caller, content, journal.items if journal else None),
+        or_none(caller.call(_contact_of(content.case))),
+        proposed_letter(caller, content.case),
+        finished_case(request, caller),
+        mark_messages_read(caller, case_id, content.dialogue),
+    )
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
         refused.typed["outcome"] = ""  # the outcome was chosen for an older case version
-    return await page(
-        request,
-        caller,
-        "operator/case.html",
-        seen=seen,
-        archive_number=filing.archive_number if filing else "",
-        contact=contact,
-        undelivered=undelivered.items if undelivered else [],
-        sent_words=delivery_labels,
-        routing={"zones": zones.items, "caseworkers": people.items} if zones and people else None,
-        **{**values, **context, **more},
-    )
+    values = {
+        **_values(caller, data),
+        **await letter_form_values(request, content),
+        "case": with_shown_messages(data.case, data.dialogue, await read_form(request)),
+        "seen": seen,
+        "archive_number": journal.archive_number if journal else "",
+        "contact": contact,
+        "undelivered": undelivered.items if undelivered else [],
+        "sent_words": delivery_labels,
+        "choices": choices,
+        "on_property": content.on_property,
+        "present": content.present,
+        "proposed_letter": letter,
+        "finished": finished,
+    }
+    response = await page(request, caller, "operator/case.html", **values | more)
+    return mark_case_seen(response, caller, data)
 
 
 def _contact_of(case: CaseView) -> GetContact:

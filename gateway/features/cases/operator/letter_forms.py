@@ -7,30 +7,23 @@ from typing import Any
 from fastapi import Request
 
 from gateway.features.cases.case_forms import FORMS, MAX_ROWS, edited_rows, row_of
-from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.forms import read_form, validate, with_idempotency_key
 from gateway.ui.uploads import upload_files
 from services.cases.contract.operations.deficiencies import PrepareLetter
-from services.cases.contract.operations.standard_texts import GetCaseTexts
-from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.pages import StaffCasePageContent
 from services.cases.contract.types.standard_texts import CaseTexts
 
 DEFICIENCY_FORMS = ("mangelbrev", "tillegg")
-_ACTIONS_WITH_TEXTS = frozenset(
-    {"request_information", "add_to_letter", "propose_decision", "decide", "answer_statement"}
-)
 
 
-async def letter_form_values(request: Request, caller: Caller, case: CaseView) -> dict[str, Any]:
-    """Return the template values of the letter forms. They work without the standard texts too.
+async def letter_form_values(request: Request, content: StaffCasePageContent) -> dict[str, Any]:
+    """Return the template values of the letter forms.
 
     The rows are those of the posted form or else of the saved draft, and one for each `mangel`
     parameter, which names an answer that the user pressed without JavaScript.
     """
-    texts = CaseTexts()
-    if any(action.enabled and action.name in _ACTIONS_WITH_TEXTS for action in case.actions):
-        texts = await or_none(caller.call(GetCaseTexts(case_id=case.case_id))) or texts
+    case, texts = content.case, content.texts or CaseTexts()
     requested = request.query_params.getlist("mangel")
     pressed = [name for name in texts.answer_items if name in requested]
     posted = edited_rows(await read_form(request))

@@ -14,6 +14,7 @@ from gateway.features.cases.bulk_actions import BulkAction
 from gateway.features.cases.case_page_data import documents_by_id
 from gateway.features.cases.listing import Listing, ListingQuery, view_address
 from gateway.features.cases.queue_tabs import queue_listing
+from gateway.features.cases.reference_data import reference_data
 from gateway.features.cases.start import start_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
@@ -31,15 +32,14 @@ from gateway.ui.forms import (
 from gateway.ui.page import fragment, local_path, modules_off, page, redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.site_context import SiteContextCache
+from services.cases.contract.operations.pages import LoadQueue
 from services.cases.contract.operations.queue import (
     ChooseQueueColumns,
-    GetQueueCounts,
-    GetQueueOptions,
 )
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Status
-from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn, QueueOptions
+from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn
 from services.documents.contract.operations.posting import POSTING_ROLES, ListLettersToPost
 
 router = operator_pages()
@@ -82,7 +82,7 @@ async def show_queue(
     if request.headers.get("hx-target") == PREVIEW_ID:
         part, preview = "operator/queue/preview.html", await _preview(caller, query.se)
         return fragment(request, caller, part, preview=preview, **_addresses(listing))
-    values = await _queue_values(caller, listing, query)
+    values = await _queue_values(request, caller, listing, query)
     form = await read_form(request)
     if case_ids := form.all("case_ids"):  # a rejected form: retain the versions that the user saw
         values["selected"] = {case_id: form.text(f"seen.{case_id}") for case_id in case_ids}
@@ -112,7 +112,7 @@ async def act_on_selection(
         "problems": [(x.case_id, number, x.problem) for x, number in named if x.problem],
     }
     query = query.model_copy(update={"se": (following or "") if report["done"] else previewed})
-    values = await _queue_values(caller, listing, query)
+    values = await _queue_values(request, caller, listing, query)
     return await page(request, caller, "operator/queue.html", **{**values, "report": report})
 
 
@@ -140,18 +140,20 @@ def _bulk_action(form: PostedForm) -> BulkAction:
     return validate(BulkAction, {**values, "check_meters": True})
 
 
-async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> dict[str, Any]:
+async def _queue_values(
+    request: Request, caller: Caller, listing: Listing, query: QueueQuery
+) -> dict[str, Any]:
     """Return the queue's template context. Only the list itself is required to load."""
     is_filtered = bool(listing.query.chosen.keys() - {"sort"})
-    counts, found, options, preview, to_post = await asyncio.gather(
-        or_none(caller.call(GetQueueCounts())),  # first, so that the database counts meanwhile
-        caller.call(listing.request(PAGE).model_copy(update={"with_total": is_filtered})),
-        or_none(caller.call(GetQueueOptions())),
+    wanted = listing.request(PAGE).model_copy(update={"with_total": is_filtered})
+    content, choices, preview, to_post = await asyncio.gather(
+        caller.call(LoadQueue(wanted=wanted)),
+        reference_data(request, caller),
         or_none(_preview(caller, query.se)),
         or_none(_count_letters_to_post(caller)),
     )
-    options = options or QueueOptions()
-    total = found.total if is_filtered or not counts else getattr(counts, listing.view.count)
+    found, counts = content.found, content.counts
+    total = found.total if is_filtered else getattr(counts, listing.view.count)
     has_cap = is_filtered or listing.view.count == "all"
     return {
         **_addresses(listing),
@@ -162,8 +164,9 @@ async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> 
         "total": total,
         "total_is_capped": has_cap and (total or 0) > MAX_TOTAL,
         "max_total": MAX_TOTAL,
-        "options": options,
-        "saved": [(view, view_address(view.filters)) for view in options.views],
+        "choices": choices,
+        "chosen_columns": content.columns,
+        "saved": [(view, view_address(view.filters)) for view in content.views],
         "all_columns": get_args(QueueColumn),
         "statuses": STATUSES,
         "selected": {case.case_id: "" for case in found.items} if query.merk else {},

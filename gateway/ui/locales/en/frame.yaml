@@ -35,6 +35,7 @@ list:
   more: Next page
   first: First page
   pages: More pages
+  show_content: Show the content
   and: ' and '
 answer:
   'yes': 'Yes'

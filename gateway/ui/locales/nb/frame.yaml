@@ -35,6 +35,7 @@ list:
   more: Neste side
   first: Første side
   pages: Flere sider
+  show_content: Vis innholdet
   and: ' og '
 answer:
   'yes': Ja

@@ -35,6 +35,7 @@ list:
   more: Neste side
   first: Første side
   pages: Fleire sider
+  show_content: Vis innhaldet
   and: ' og '
 answer:
   'yes': Ja

@@ -1,6 +1,6 @@
 // Reports that this page is open while it is visible, and shows who else has the case open. A report lasts a minute.
 const INTERVAL_MS = 20_000;
-// After a reload, the previous page's withdrawal can arrive later than the report made when this page was rendered.
+// After a reload, the previous page's withdrawal must arrive first.
 const FIRST_MS = 2000;
 
 // Requests with an expired session count against the office's limit on failed authentications.
@@ -14,8 +14,10 @@ export function reportPresence(box) {
     redirect: "error",
     keepalive: true,
   });
+  let isReported = false;
   const renew = async () => {
     if (document.hidden || isSignedOut()) return;
+    isReported = true;
     const html = await post({}).then((answer) => (answer.ok ? answer.text() : "")).catch(() => "");
     const fresh = Object.assign(document.createElement("template"), { innerHTML: html }).content;
     // The box is a live region: replacing equal content would announce it again.
@@ -24,5 +26,5 @@ export function reportPresence(box) {
   setTimeout(renew, FIRST_MS);
   setInterval(renew, INTERVAL_MS);
   document.addEventListener("visibilitychange", renew);
-  window.addEventListener("pagehide", () => { if (!isSignedOut()) post({ leaving: "yes" }).catch(() => {}); });
+  window.addEventListener("pagehide", () => { if (isReported && !isSignedOut()) post({ leaving: "yes" }).catch(() => {}); });
 }

@@ -13,6 +13,7 @@ from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.catalogue.files import read_type
 from services.cases.contract.errors import CaseTypeInvalid, InstantPassed
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.cases.contract.meanings import FIRST_UTILITY_VERSION
 from services.cases.contract.operations.publishing import (
     CheckTypeVersion,
@@ -108,6 +109,7 @@ def publish(work: Work, case_type: CaseType, valid_from: datetime | None) -> Typ
     )
     if row is None:
         raise refusal([_fault("version_taken", version=case_type.definition.version)])
+    work.emit(ReferenceDataChanged(kind="case_types"))
     work.record(
         "case_type_published",
         chain=f"case_type:{utility}:{row.code}",

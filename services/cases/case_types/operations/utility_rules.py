@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.contract.errors import BadInterval
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.cases.contract.operations.rules import GetRules, SetRules
 from services.cases.contract.types.rules import RulesView
 from services.cases.store import utility_rules
@@ -36,6 +37,7 @@ def set_rules(request: SetRules, work: Work) -> RulesView:
     if not choices:
         return before
     utility_rules.update(work.session, utility, choices)
+    work.emit(ReferenceDataChanged(kind="rules"))
     after = utility_rules.get(work.session, utility)
     facts = {"before": before.model_dump(mode="json"), "after": after.model_dump(mode="json")}
     work.record("rules_set", chain=f"utility:{utility}", facts=facts)

@@ -24,6 +24,6 @@ def list_cases_on_property(request: ListCasesOnProperty, work: Work) -> CasesOnP
 
 def report_presence(request: ReportPresence, work: Work) -> Colleagues:
     """Record the caller's presence and return the colleagues present. Raises CaseNotFound."""
-    cases.ensure_visible(work, request.case_id)
+    cases.get(work, request.case_id)
     presence.report(work, request.case_id, present=request.present)
     return Colleagues(items=presence.list_others(work, request.case_id))

@@ -34,7 +34,7 @@ from services.chassis.messages import Nothing
 @autocommit
 def get_overview(_request: GetOverview, work: Work) -> Overview:
     """Return the overview counts, capped at 100, and the firm's next deadlines."""
-    waiting = [case_row(listed) for listed in overview.list_waiting(work)]
+    waiting = [case_row(listed) for listed in search.page(work, overview.WAITING)[0]]
     return Overview(**overview.count(work), next=waiting)
 
 
@@ -67,7 +67,7 @@ def count_cases(request: CountCases, work: Work) -> CaseCount:
 
 
 def mark_case_seen(request: MarkCaseSeen, work: Work) -> Nothing:
-    cases.ensure_visible(work, request.case_id)
+    cases.get(work, request.case_id)
     overview.mark_seen(work, request.case_id)
     return Nothing()
 

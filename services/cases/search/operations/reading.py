@@ -17,7 +17,7 @@ from services.cases.fees import charges
 from services.cases.model import Case
 from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
-from services.cases.store import case_types, cases, documents, previous_firms, search
+from services.cases.store import case_types, cases, previous_firms, search
 from services.chassis.db.work import Work, autocommit
 
 
@@ -92,17 +92,14 @@ def get_timeline(request: GetTimeline, work: Work) -> Timeline:
     Entries about shielded documents are hidden from firms. Raises CaseNotFound.
     """
     until = None
-    if not cases.is_visible(work, request.case_id):
+    if cases.read(work, request.case_id) is None:
         until = previous_firms.get(work, request.case_id).until
     for_firm = work.actor.audience == "contractor"
-    hidden = documents.list_shielded(work.session, request.case_id) if for_firm else frozenset()
-    entries = cases.list_history(work.session, request.case_id)
+    list_entries = cases.list_history_for_firm if for_firm else cases.list_history
+    entries = list_entries(work.session, request.case_id)
     timeline = Timeline(
         items=[
-            entry.view(for_firm=for_firm)
-            for entry in entries
-            if until is None or entry.at <= until
-            if entry.facts.get("document_id") not in hidden
+            entry.view(for_firm=for_firm) for entry in entries if until is None or entry.at <= until
         ]
     )
     return cases.masked(work, request.case_id, timeline)

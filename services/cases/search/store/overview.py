@@ -12,7 +12,7 @@ from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.enums import FirmTask, Status
 from services.cases.model import Case, CaseParty, Duty
 from services.cases.model.case_indexes import FITTER_FIELD
-from services.cases.store import filters, parties, search
+from services.cases.store import filters, parties
 from services.cases.store.access import (
     FIRM_ID,
     UTILITY,
@@ -22,7 +22,6 @@ from services.cases.store.access import (
     side_of,
     visible_to,
 )
-from services.cases.store.list_rows import ListedCase
 from services.chassis.db.planned import run_planned, sql_of
 from services.chassis.db.work import Work
 
@@ -34,6 +33,8 @@ RECENT_CASES = 100
 TASKS: list[FirmTask] = [*get_args(FirmTask)]
 PRESSING: list[FirmTask] = [task for task in TASKS if task != "work"]
 """The tasks that the utility is waiting for; a firm plans its approved work itself."""
+WAITING = ListCases(task=PRESSING, sort="due", limit=MAX_LISTED)
+"""The first cases with a pressing task, by deadline."""
 _LISTS: dict[str, ListCases] = {
     "ours": ListCases(task=["deficiency", "correction", "documentation"]),
     "to_do": ListCases(task=TASKS),
@@ -73,12 +74,6 @@ def count_with_status(work: Work, statuses: Sequence[Status]) -> int:
     wanted = ListCases(status=[*statuses])
     counted = select(_count_listed(filters.shape_of(work.actor, wanted)))
     return work.session.scalar(counted, filters.values(work, wanted)) or 0
-
-
-def list_waiting(work: Work) -> list[ListedCase]:
-    """Return the first cases with a pressing task, by deadline."""
-    rows, _ = search.page(work, ListCases(task=PRESSING, sort="due", limit=MAX_LISTED))
-    return rows
 
 
 def list_submitted_types(work: Work) -> Sequence[str]:

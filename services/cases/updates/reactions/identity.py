@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.parties import FirmRef
 from services.cases.store import identity
@@ -88,13 +89,18 @@ def on_person_changed(event: PersonChanged, work: Work) -> None:
         ],
         "active": event.active,
     }
+    was_staff = identity.is_staff(work.session, event.person_id)
     if identity.upsert_person(work.session, event.person_id, event.revision, facts):
         batches.begin(work, "person", event.person_id)
+        if was_staff or event.staff_of:
+            work.emit(ReferenceDataChanged(kind="staff"))
 
 
 def on_person_erased(event: PersonErased, work: Work) -> None:
     """Erase a person's data; submitted cases retain the names recorded on them."""
     erased = {"name": "", "staff_of": [], "staff_roles": [], "works_for": [], "active": False}
+    if identity.is_staff(work.session, event.person_id):
+        work.emit(ReferenceDataChanged(kind="staff"))
     identity.upsert_person(work.session, event.person_id, event.revision, erased)
     erasure.erase_person(work.session, event.person_id)
     inbox.erase_payloads(work.session, event.person_id)
@@ -115,6 +121,7 @@ def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
         centre=event.centre.model_dump() if event.centre else None,
         **({} if had_fees else {"fees_since": work.now}),
     )
+    work.emit(ReferenceDataChanged(kind="utility"))
 
 
 def on_session_ended(event: SessionEnded, work: Work) -> None:

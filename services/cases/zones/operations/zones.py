@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen, NoSuchCaseworker
+from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.cases.contract.operations.zones import (
     GetServiceArea,
     ListCaseworkers,
@@ -47,6 +48,7 @@ def set_zone(request: SetZone, work: Work) -> ZoneSetup:
         raise NoSuchCaseworker
     _ensure_newest(request, work)
     zones.replace(work.session, utility, request)
+    work.emit(ReferenceDataChanged(kind="zones"))
     work.record(
         "zone_set",
         chain=f"zone:{utility}:{request.code}",

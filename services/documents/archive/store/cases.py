@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from datetime import datetime
 
 from sqlalchemy import func, select
 from sqlalchemy.dialects.postgresql import insert
@@ -21,30 +22,41 @@ from services.documents.model import (
 from services.documents.store import documents
 
 
-def load_folder(session: Session, case: CaseAccess) -> Folder:
-    """Return the case with the settings of its archive and its number there.
+def load_folders(session: Session, case_ids: Collection[str]) -> dict[str, Folder]:
+    """Return each case with the settings of its archive and its number there.
 
     A case stays with the archive that was first sent anything about it.
     """
-    settings = session.get(ArchiveSettings, case.utility, execution_options=PLANNED)
+    sent = select(ArchiveEntry.kommunenr).filter_by(case_id=CaseAccess.case_id, is_attempted=True)
+    first = select(func.min(Document.sent_at)).where(
+        Document.case_id == CaseAccess.case_id, Document.journal_number.is_not(None)
+    )
+    facts = sent.limit(1).scalar_subquery(), first.scalar_subquery()
+    rows = session.execute(
+        select(CaseAccess, ArchiveSettings, ArchiveCase, *facts)
+        .select_from(CaseAccess)
+        .outerjoin(ArchiveSettings, ArchiveSettings.utility == CaseAccess.utility)
+        .outerjoin(ArchiveCase, ArchiveCase.case_id == CaseAccess.case_id)
+        .where(CaseAccess.case_id.in_(case_ids))
+    )
+    return {row[0].case_id: _folder(*row) for row in rows}
+
+
+def _folder(
+    case: CaseAccess,
+    settings: ArchiveSettings | None,
+    known: ArchiveCase | None,
+    kommunenr: str | None,
+    first: datetime | None,
+) -> Folder:
     own = settings.municipalities if settings else {}
-    sent = select(ArchiveEntry.kommunenr).filter_by(case_id=case.case_id, is_attempted=True)
-    kommunenr = session.scalar(sent.limit(1))
     if kommunenr is None:
         kommunenr = case.cadastral_numbers[:4] if case.cadastral_numbers[:4] in own else ""
     if kommunenr:
         settings = ArchiveSettings(**own[kommunenr]) if kommunenr in own else None
-    first = session.scalar(
-        select(func.min(Document.sent_at)).where(
-            Document.case_id == case.case_id, Document.journal_number.is_not(None)
-        )
-    )
+    opened_on = first.astimezone(OSLO).date() if first else None
     return Folder(
-        case=case,
-        opened_on=first.astimezone(OSLO).date() if first else None,
-        settings=settings,
-        kommunenr=kommunenr,
-        known=session.get(ArchiveCase, case.case_id, execution_options=PLANNED),
+        case=case, opened_on=opened_on, settings=settings, kommunenr=kommunenr, known=known
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -114,15 +115,22 @@ def drop_unsent_before(session: Session, utility: str, start: datetime) -> None:
     )
 
 
-def lock_next(session: Session, now: datetime) -> ArchiveEntry | None:
-    """Lock the hand-over that has been due longest, skipping those locked by other workers."""
+def lock_due(session: Session, now: datetime, limit: int) -> Sequence[ArchiveEntry]:
+    """Lock the hand-overs that have been due longest, skipping those locked by other workers."""
     return session.scalars(
         select(ArchiveEntry)
         .where(ArchiveEntry.state.in_(OPEN), ArchiveEntry.due_at <= now, is_enabled())
         .order_by(ArchiveEntry.due_at, ArchiveEntry.document_id)
-        .limit(1)
+        .limit(limit)
         .with_for_update(skip_locked=True)
-    ).first()
+    ).all()
+
+
+def lock_all(session: Session, document_ids: Sequence[str]) -> dict[str, ArchiveEntry]:
+    """Lock the entries' hand-overs, and return them by document id."""
+    chosen = select(ArchiveEntry).where(ArchiveEntry.document_id.in_(document_ids))
+    rows = session.scalars(chosen.order_by(ArchiveEntry.document_id).with_for_update())
+    return {row.document_id: row for row in rows}
 
 
 def lock(session: Session, document_id: str) -> ArchiveEntry | None:

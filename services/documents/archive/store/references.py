@@ -4,31 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import Any
 
 from sqlalchemy import delete, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.chassis.db.planned import PLANNED
-from services.documents.model import ArchiveEntry, ArchiveReference, ArchiveReply
+from services.documents.model import ArchiveReference, ArchiveReply
 
 
-def add(
-    session: Session, reference: str, row: ArchiveEntry, message_id: str, *, is_update: bool
-) -> None:
-    """Store an id by which replies may name the message. Idempotent."""
-    session.execute(
-        insert(ArchiveReference)
-        .values(
-            reference=reference,
-            utility=row.utility,
-            case_id=row.case_id,
-            document_id=row.document_id,
-            message_id=message_id,
-            is_update=is_update,
-        )
-        .on_conflict_do_nothing()
-    )
+def add(session: Session, rows: Sequence[dict[str, Any]]) -> None:
+    """Store ids by which replies may name their messages. Idempotent."""
+    if rows:
+        session.execute(insert(ArchiveReference).values(list(rows)).on_conflict_do_nothing())
 
 
 def find(session: Session, references: Sequence[str]) -> ArchiveReference | None:

@@ -18,6 +18,7 @@ from services.documents.contract.archive import (
     MunicipalArchive,
     Requeued,
 )
+from services.documents.contract.types import CaseDocuments
 
 Name = Annotated[str, Field(max_length=200), OneLine]
 
@@ -55,6 +56,14 @@ class ListHandovers(Query[HandoverPage]):
 
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=100)
+
+
+class LoadCaseDocuments(Query[CaseDocuments]):
+    """Return what the staff case page shows of the journal and the archive. Raises CaseUnknown."""
+
+    access = staff()
+
+    case_id: str
 
 
 class GetCaseArchive(Query[CaseArchive]):

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
 from services.identity.contract.errors import (
     FirmNotFound,
@@ -38,8 +38,9 @@ from services.identity.people.store import audit_log
 from services.identity.store import people, utilities
 
 
+@autocommit
 def check_session(request: CheckSession, work: Work) -> CheckedSession:
-    """Validate a session secret, extend the idle timeout and return a new service token.
+    """Validate a session secret, extend the idle timeout and return a service token.
 
     The token carries the user's current name, roles and firm approval. Raises SessionEnded, also
     for a session of the other portal.
@@ -58,11 +59,10 @@ def check_session(request: CheckSession, work: Work) -> CheckedSession:
             actors.firms_to_choose(firms),
         )
     if not request.passive and work.now - session.seen_at >= IDLE_REFRESH_INTERVAL:
-        session.seen_at = work.now
-        if not session.remembered:
-            session.idle_until = work.now + session_limits(request.portal, actor.roles).idle
+        idle_until = work.now + session_limits(request.portal, actor.roles).idle
+        sessions.record_use(work.session, session, work.now, idle_until)
     return CheckedSession(
-        token=signer().sign(actor),
+        token=signer().current(actor),
         actor=actor,
         session_id=session.session_id,
         portal=request.portal,

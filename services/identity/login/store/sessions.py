@@ -66,6 +66,12 @@ def get_by_secret(
     return row[0], row[1]
 
 
+def record_use(session: Session, row: LoginSession, at: datetime, idle_until: datetime) -> None:
+    """Reset the idle timeout in one statement, which needs no transaction."""
+    values = {"seen_at": at} | ({} if row.remembered else {"idle_until": idle_until})
+    session.execute(update(LoginSession).filter_by(session_id=row.session_id).values(values))
+
+
 def of_person(
     session: Session, person_id: str, at: datetime, *, vouched_by: str = ""
 ) -> Sequence[LoginSession]:

@@ -18,7 +18,13 @@ from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER
 from tests.storage.cases.test_access_rules import ABOUT_A_CASE, _request
 
 A_FIRMS = [spec for spec in ABOUT_A_CASE if "contractor" in spec.request.access.grants]
-SEES_WHAT_IT_SAW = {"get_case", "get_case_for_stream", "get_case_map", "get_timeline"}
+SEES_WHAT_IT_SAW = {
+    "get_case",
+    "get_case_for_stream",
+    "get_case_map",
+    "get_timeline",
+    "load_case_page",
+}
 """The only operations open to a former firm. They show the case as it was at the transfer."""
 
 
@@ -54,6 +60,7 @@ def test_without_the_access_predicate_another_firm_can_read_the_case(
         return select(Case).where(Case.id == bindparam("case_id"))
 
     monkeypatch.setattr(cases, "_one_visible", open_door)
+    monkeypatch.setattr(cases, "_one_to_read", cases._one_to_read.__wrapped__)
     for module in (access, cases):
         monkeypatch.setattr(module, "access_level_of", lambda _case, _actor: "read")
     assert driver.look(case, STRANGER).number == case.number

@@ -7,7 +7,7 @@ import pytest
 from services.cases.contract.operations.overview import MarkCaseSeen
 from services.cases.contract.operations.reading import GetTimeline, ListCases
 from services.cases.contract.types.case import CaseView
-from services.cases.store import documents
+from services.cases.store import cases
 from services.chassis.messages import Actor
 from services.documents.contract.events import (
     DecisionUnopened,
@@ -96,7 +96,7 @@ def test_without_the_filter_the_timeline_would_expose_the_title(
     case = driver.assigned()
     driver.consume(letter(case))
     driver.consume(shielded(case, "brev"))
-    monkeypatch.setattr(documents, "list_shielded", lambda *_: frozenset())
+    monkeypatch.setattr(cases, "list_history_for_firm", cases.list_history)
     assert "kvikksølv" in str(driver.request(GetTimeline(case_id=case.case_id), FIRM))
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from prometheus_client import REGISTRY
@@ -97,6 +98,21 @@ def test_entries_without_a_pdf_are_rendered_first(driver: Driver) -> None:
     assert not all(each.sha256 for each in whole_journal(SIRI))
     sent = {xml["sjekksum"] for xml in driver.take().values()}
     assert sent == {each.sha256 for each in whole_journal(SIRI)}
+
+
+def test_an_unavailable_archive_costs_only_the_first_of_a_batch_an_attempt(
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    driver.switch_on()
+    for number in range(3):
+        driver.add(f"Brev {number}")
+    with monkeypatch.context() as patch:
+        patch.setattr(driver.archive, "send", Mock(side_effect=ArchiveUnavailableError("down")))
+        driver.work()
+
+    assert {xml["registrering/tittel"] for xml in driver.take().values()} == {"Brev 1", "Brev 2"}
+    driver.wait(hours=1)
+    assert "Brev 0" in {xml["registrering/tittel"] for xml in driver.take().values()}
 
 
 def test_only_entries_from_the_first_day_are_sent(driver: Driver) -> None:

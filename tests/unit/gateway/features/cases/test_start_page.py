@@ -65,8 +65,6 @@ async def test_todays_orders_are_shown_unless_cancelled(client: AsyncClient, bus
     items = [{**entry, "entry_id": status, "status": status} for status in ("planned", "cancelled")]
     bus.answer(GetCalendar, Calendar.model_validate({"items": items}))
     assert re.findall(r'href="/bestillinger/(\w+)"', await opened(client, "/saker")) == ["planned"]
-    [requested] = bus.of(GetCalendar)
-    assert (requested.request.from_, requested.request.to) == (SATURDAY, SATURDAY)
 
 
 async def test_a_row_leads_with_the_job_and_escapes_it(client: AsyncClient, bus: Bus) -> None:

@@ -16,12 +16,12 @@ from services.chassis.clock import OSLO
 from tests.unit.gateway.bus import Bus
 
 pytestmark = pytest.mark.anyio
-STARTS = datetime(2023, 2, 24, tzinfo=OSLO)
-ENDS = datetime(2023, 3, 13, tzinfo=OSLO)
+STARTS = datetime(2043, 2, 24, tzinfo=OSLO)
+ENDS = datetime(2043, 3, 13, tzinfo=OSLO)
 
 
 def freeze(state: Any) -> FreezeWindows:
-    """Build a freeze in February and March 2023."""
+    """Build a freeze in February and March 2043."""
     view = FreezeView(
         freeze_id="f",
         utility="fjordby",
@@ -52,7 +52,7 @@ async def test_banner_is_public_and_shows_a_countdown(
     assert "Overgang til ny portal" in page
     assert f'data-countdown="{counts_to.isoformat()}"' in page
     assert words in page
-    assert "13. mars 2023" in page, "when it opens stands in both"
+    assert "13. mars 2043" in page, "when it opens stands in both"
 
 
 @pytest.mark.parametrize("state", ["planned", "ended", "cancelled"])

@@ -1,0 +1,1 @@
+"""Operations that return all that a page shows."""

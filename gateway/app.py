@@ -24,6 +24,7 @@ from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.replication.replicator import Replicator
 from gateway.emergency.restore import resend_after_restore
 from gateway.emergency.spool import Spool
+from gateway.features.cases.reference_data import ReferenceDataCache
 from gateway.features.home.front_page import FrontPageCache
 from gateway.features.manual.library import Library
 from gateway.features.manual.printing import Printer
@@ -81,6 +82,7 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
         Streams(),
         SiteContextCache(services, portals, settings.duty_phone_shown),
         FrontPageCache(services),
+        ReferenceDataCache(services),
         Library(services),
         Printer(objects),
         PracticeFilling(services, objects),

@@ -15,7 +15,7 @@ from starlette.routing import Match
 from gateway.features.login.pages.login import LATE
 from gateway.features.login.pages.security import step_up_page
 from gateway.platform.problem import Problem
-from gateway.platform.refusals import MethodNotAllowed, TooManyRequests
+from gateway.platform.refusals import MethodNotAllowed, Overloaded, TooManyRequests
 from gateway.platform.rpc import CallFailed
 from gateway.platform.session import Caller, cookies
 from gateway.platform.session.csrf import SAFE_METHODS
@@ -41,7 +41,7 @@ async def render_error(request: Request, problem: Problem) -> Response:
         return await _request_step_up(request, problem)
     if problem.code == MethodNotAllowed.__name__ and request.method in SAFE_METHODS:
         return redirect(_parent_page(request))
-    if problem.code == TooManyRequests.__name__:
+    if problem.code in (TooManyRequests.__name__, Overloaded.__name__):
         return _wait_page(request, problem)
     return await page(
         request,
@@ -74,16 +74,18 @@ async def _request_step_up(request: Request, problem: Problem) -> Response:
 
 
 def _wait_page(request: Request, problem: Problem) -> Response:
-    """Return the rate limit page from a cache, so that a flood causes no service calls."""
+    """Return a page from a cache, so that a refusal causes no service calls."""
     utility = gateway_of(request).part(SiteContextCache).last_known(request.scope["utility"])
     portal = request.scope["portal"]
     body = _small_page(portal, problem.language, problem.title, utility.duty_phone, utility.theme)
-    return Response(body, problem.status, media_type="text/html")
+    is_retried = problem.code == Overloaded.__name__ and request.method in SAFE_METHODS
+    headers = {"Refresh": str(problem.retry_after)} if is_retried else None
+    return Response(body, problem.status, headers, media_type="text/html")
 
 
 @lru_cache(maxsize=200)
 def _small_page(portal: Portal, language: Language, title: str, phone: str, theme: str) -> bytes:
-    """Render the rate limit page, cached by portal, language, title, duty number and theme."""
+    """Render the page that asks the user to wait."""
     values = {"portal": portal, "title": title, "phone": phone, "theme": theme}
     return render("shared/too_many_requests.html", language, values).encode()
 

@@ -5,6 +5,7 @@ Entries of all features are ordered by `position`.
 
 from __future__ import annotations
 
+from fnmatch import fnmatchcase
 from functools import cache
 from typing import Literal
 
@@ -91,6 +92,8 @@ class Manifest(Message):
     """The path patterns that each module closes when it is off."""
     always_open: list[str] = []
     """Exceptions to `modules`, such as unsubscribe links."""
+    urgent: list[str] = []
+    """The path patterns that are never refused because of load."""
     chapters: list[ChapterEntry] = []
     help: dict[Portal, dict[str, str]] = {}
     """The section that explains each route, as `slug#fragment` of the bokmål heading."""
@@ -108,3 +111,8 @@ def parts_in(slot: Slot) -> list[str]:
     """Return the templates that the features have put in a slot."""
     parts = [part for each in manifests() for part in each.case_page if part.slot == slot]
     return [part.template for part in sorted(parts, key=lambda part: part.position)]
+
+
+def is_urgent(path: str) -> bool:
+    """Return whether a feature exempts the path from admission control."""
+    return any(fnmatchcase(path, pattern) for each in manifests() for pattern in each.urgent)

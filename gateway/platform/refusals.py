@@ -124,6 +124,12 @@ class TooManyRequests(GatewayRefusal):
     kind = "too_many"
 
 
+class Overloaded(GatewayRefusal):
+    """The portal has more work than it can finish soon; `retry_after` is the wait in seconds."""
+
+    kind = "unavailable"
+
+
 class OutOfService(GatewayRefusal):
     """A backend service is unavailable; nothing was changed."""
 

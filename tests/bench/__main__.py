@@ -17,11 +17,13 @@ from tests.bench import (
     growing,
     legacy_import,
     logins,
+    overload,
     pages,
     properties,
     renames,
     rpc,
     start,
+    statements,
     surveys,
     users,
 )
@@ -38,7 +40,16 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
     "renames": renames.measure,
     "import": legacy_import.measure,
 }
-NAMES = ("surveys", "cost", *ON_A_SYSTEM, *growing.MEASURED, "property", "users")
+NAMES = (
+    "surveys",
+    "cost",
+    "statements",
+    *ON_A_SYSTEM,
+    *growing.MEASURED,
+    "property",
+    "users",
+    "overload",
+)
 ALIASES = {
     "S1": "rpc",
     "S2": "submit",
@@ -64,6 +75,8 @@ def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
         yield "surveys", surveys.measure()
     if "cost" in wanted:
         yield "cost", cost.measure()
+    if "statements" in wanted:
+        yield "statements", statements.measure()
     for name, measure in ON_A_SYSTEM.items():
         if name in wanted:
             yield name, measure(Description.read())
@@ -73,6 +86,8 @@ def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
         yield "property", properties.measure(Description.read())
     if "users" in wanted:  # reuses them too
         yield "users", users.measure(Description.read())
+    if "overload" in wanted:
+        yield "overload", overload.measure(Description.read())
 
 
 def main() -> None:

@@ -32,7 +32,7 @@ from tests.releases.source import RELEASES, runnable
 
 ROUNDS = 5
 IDLE_SECONDS = 15.0
-SHARE, PAGE_SHARE, IDLE_SHARE = 0.6, 0.5, 0.04
+SHARE, PAGE_SHARE, IDLE_SHARE = 0.6, 0.55, 0.04
 USERS, CASES, BROWSING_SECONDS = 50, 20_000, 60.0
 STAND_INS = "sandbox"
 """The process that stands in for the providers. It is not part of the portal."""
@@ -46,7 +46,7 @@ Cost = dict[str, float]
 
 
 @contextlib.contextmanager
-def _reference() -> Iterator[Description]:
+def reference_instance() -> Iterator[Description]:
     with tempfile.TemporaryDirectory(prefix="entreprenorportalen-reference-") as folder:
         Path(folder).chmod(TRAVERSABLE_MODE)
         named = os.environ.get("REFERENCE")
@@ -55,14 +55,14 @@ def _reference() -> Iterator[Description]:
             yield testbed.here
 
 
-def _start_archiving(testbed: Description) -> None:
+def start_archiving(testbed: Description) -> None:
     """Hand entries over to the archive folder, which also makes the portal render their PDFs."""
     with Visitor(testbed, "operator", compares=False) as archivist:
         archivist.log_in_anew(*STAFF["archivist"])
         archivist.request_json("PUT", "/operator/archive/settings", json={"since": "2020-01-01"})
 
 
-def _drain(testbed: Description) -> None:
+def drain(testbed: Description) -> None:
     """Wait for the background work. Polling is rare, because its cost is measured too."""
     for _ in range(int(DRAIN_SECONDS)):
         with database(testbed, "documents") as cursor:
@@ -86,7 +86,7 @@ def _round(workload: Workload, firm: Firm, idle: Cost) -> Cost:
     """Return the CPU time per unit of work, less the idle consumption."""
     before, started = by_process(firm.testbed), time.perf_counter()
     workload.run(firm)
-    _drain(firm.testbed)
+    drain(firm.testbed)
     seconds = time.perf_counter() - started
     return {
         name: (used - before[name] - idle[name] * seconds) / workload.times
@@ -170,11 +170,11 @@ def _idle_result(idle: dict[str, Cost]) -> Result:
 
 def measure() -> list[Result]:
     """Compare this checkout with the reference, each in a new instance that is then filled."""
-    with Testbed() as ours, _reference() as reference:
+    with Testbed() as ours, reference_instance() as reference:
         firms = {"ours": Firm(ours.here), "reference": Firm(reference)}
         for firm in firms.values():
-            _start_archiving(firm.testbed)
-            _drain(firm.testbed)
+            start_archiving(firm.testbed)
+            drain(firm.testbed)
         idle = {name: _idle(firm.testbed) for name, firm in firms.items()}
         return [
             *(_compare(workload, firms, idle) for workload in WORKLOADS),

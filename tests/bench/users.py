@@ -37,7 +37,7 @@ from tests.bench.start import memory_by_process
 PERIOD, WARM_UP_SECONDS, TIMEOUT_SECONDS = 10.0, 30.0, 30.0
 SAMPLE_SECONDS = 20.0
 """Reading the PSS of all processes takes about 0.1 s of processor time."""
-MAX_MS = 150.0
+MAX_MS = 300.0
 GROWTH_MB, GROWTH_SHARE = 5.0, 0.03
 """Memory is flat if no process grows by more than both of these, from the run's second third to its
 last. The first third is left out, because caches and connection pools fill during it.

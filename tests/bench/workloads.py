@@ -88,8 +88,9 @@ async def _list(_firm: Firm, http: PlainHttp) -> None:
     assert len(page["items"]) == PAGE_SIZE
 
 
+REGISTRATION = Workload("a registered case with all that follows", 64, _register)
 WORKLOADS = (
-    Workload("a registered case with all that follows", 64, _register),
+    REGISTRATION,
     Workload("one case read", 600, _read),
     Workload(f"a filtered list page of {PAGE_SIZE}", 400, _list),
 )

@@ -20,6 +20,7 @@ from fastapi.routing import APIRoute
 from gateway.platform.limits.body_allowance import limit_anonymous
 from gateway.platform.modules import is_served
 from gateway.platform.refusals import BodyNotJson, ModuleOff, PageNotFound, TooManyFields
+from gateway.platform.session.admit import admit
 from gateway.platform.session.caller import Caller
 from gateway.platform.session.csrf import SAFE_METHODS
 from gateway.platform.session.recognise import recognise
@@ -64,13 +65,15 @@ class Access:
     async def __call__(self, request: Request) -> Caller:
         """Return the authorised caller.
 
-        Raises PageNotFound, SignInNeeded, CsrfFailed, RoleMissing, ModuleOff.
+        Raises PageNotFound, SignInNeeded, CsrfFailed, RoleMissing, ModuleOff, Overloaded.
         """
         known = cast("tuple[Access, Caller] | None", request.scope.get("caller"))
         if known is not None and known[0] == self:
             return known[1]
         if self.portal not in (None, request.scope["portal"]):
             raise PageNotFound
+        if self.look and known is None:
+            await admit(request)
         caller = await self._recognise(request)
         if self.roles and not caller.actor.has(*self.roles):
             raise RoleMissing(needs=sorted(self.roles))

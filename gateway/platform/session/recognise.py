@@ -25,7 +25,10 @@ from services.identity.contract.types.login import CheckedSession
 _KEY = re.compile(r"[\x21-\x7e]{1,100}")
 _LONGEST_SECRET = 200
 UNATTENDED = "x-unattended"
-"""Header that marks a page's background requests, which do not reset the session's idle timeout."""
+"""Header that marks a page's background requests.
+
+They do not reset the session's idle timeout, and are the first to be refused under load.
+"""
 
 
 async def recognise(

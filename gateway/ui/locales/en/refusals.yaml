@@ -110,6 +110,7 @@ refusal:
   PartIncomplete: This part of the file is the wrong size.
   RangeNotSatisfiable: The requested range is outside the file.
   TooManyRequests: Too many requests. Wait a moment and try again.
+  Overloaded: The portal is very busy. Try again in a few seconds.
   OutOfService: Part of the portal is unavailable right now. Nothing was changed.
   NotADutyOfficer: Only staff with the duty officer role and a mobile number can be on the on-call roster.
   RosterEntryNotFound: "This is no longer on the roster."

@@ -110,6 +110,7 @@ refusal:
   PartIncomplete: Delen av filen har feil størrelse.
   RangeNotSatisfiable: Filen har ikke det området du ba om.
   TooManyRequests: For mange forespørsler. Vent litt og prøv igjen.
+  Overloaded: Mange bruker portalen akkurat nå. Prøv igjen om noen sekunder.
   OutOfService: En del av portalen er ute av drift akkurat nå. Ingenting ble endret.
   NotADutyOfficer: "Bare ansatte med rollen vakt og et mobilnummer kan stå i vaktplanen."
   RosterEntryNotFound: "Dette står ikke lenger i vaktplanen."

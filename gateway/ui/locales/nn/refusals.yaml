@@ -110,6 +110,7 @@ refusal:
   PartIncomplete: Delen av fila har feil storleik.
   RangeNotSatisfiable: Fila har ikkje det området du bad om.
   TooManyRequests: For mange førespurnader. Vent litt og prøv igjen.
+  Overloaded: Mange brukar portalen akkurat no. Prøv igjen om nokre sekund.
   OutOfService: Ein del av portalen er ute av drift akkurat no. Ingenting vart endra.
   NotADutyOfficer: "Berre tilsette med rolla vakt og eit mobilnummer kan stå i vaktplanen."
   RosterEntryNotFound: "Dette står ikkje lenger i vaktplanen."

@@ -37,7 +37,7 @@ async function cacheImports(store, files) {
 
 // Cache a page and its assets, unless it was rendered for a different user who has logged in meanwhile.
 async function cachePage(path, whose) {
-  const headers = { "Accept-Language": document.documentElement.lang };
+  const headers = { "Accept-Language": document.documentElement.lang, "X-Unattended": "1" };
   const answer = await fetch(path, { headers, credentials: whose ? "same-origin" : "omit", cache: "no-store" });
   const page = await answer.text();
   if (!answer.ok || answer.redirected || ownerOf(page) !== whose) return;

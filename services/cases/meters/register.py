@@ -134,9 +134,16 @@ def mark_repeats(session: Session, utility: str, job: Sequence[Fact], *, dispute
             .where(MeterFact.kind.in_(kinds))
         )
         for row in session.scalars(rows.filter_by(removed_on=fact.removed_on)).all():
-            if fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields)):
+            is_here = fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields))
+            if is_here and (disputed or not _has_other_reading(row, fact)):
                 row.kind = kinds[row.kind]
     session.flush()
+
+
+def _has_other_reading(row: MeterFact, fact: Fact) -> bool:
+    """Return whether a row contradicts a job's reading. Fitters omit the litres."""
+    is_later = row.read_on and fact.read_on and row.read_on > fact.read_on
+    return not is_later and row.reading is not None and int(row.reading) != int(fact.reading or 0)
 
 
 def refresh(session: Session, utility: str, keys: Collection[str]) -> None:

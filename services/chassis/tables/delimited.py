@@ -38,6 +38,8 @@ def csv_rows(text: str, separator: str, *, check: bool = True) -> Iterator[tuple
         for cells in csv.reader(lines(), delimiter=separator):
             if check and len(source) > 1:
                 list(csv.reader(source, delimiter=separator, strict=True))
+                if all(line.count(separator) == len(cells) - 1 > 1 for line in source):
+                    raise NoTable("quotes", line=number + 1)  # two stray quotes joined whole rows
             source.clear()
             number += 1
             if number > skipped:

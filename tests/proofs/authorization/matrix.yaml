@@ -988,9 +988,10 @@
     POST /mer-tid/{firm_request_id}: {form: {go: grant}}
     POST /api/v1/operator/time-requests/{firm_request_id}/answer: {body: {grant: true}}
 
-- rule: Every firm reaches the takeover request, whose incomplete body is refused before any case is looked up
+- rule: Every firm's writers reach the takeover request, whose incomplete body is refused before any case is looked up
   of: contractor
-  in: [firm, foreign, key]
+  in: [firm_admin, applicant, foreign, key]
+  403: [field_worker, reader]
   routes:
     POST /api/v1/takeover-requests: {body: {}}
 

@@ -206,7 +206,11 @@ def test_a_mistyped_number_leaves_the_neighbours_meter_and_its_correction_replac
     content = life.town.get("staff", "/api/v1/operator/meter-exports/1.xlsx").content
     header, *rows = openpyxl.load_workbook(io.BytesIO(content)).active.values
     lines = [(row[0], row[header.index("Ny måler")]) for row in rows]
-    assert lines == [("Bytte", "1001"), ("ANGRET, gjelder ikke", "1001"), ("Bytte", "0001002")]
+    assert lines == [
+        ("Bytte", "1001"),
+        ("TILBAKEFØR tidligere linje", "1001"),
+        ("Bytte", "0001002"),
+    ]
 
 
 def test_a_number_that_is_sent_later_is_questioned_like_one_in_the_form(life):
@@ -375,3 +379,12 @@ def test_a_reversal_precedes_the_line_of_another_case_that_replaces_it(life):
         (second.number, True),
         (first.number, False),
     ]
+
+
+def test_an_imported_row_that_repeats_a_corrected_reading_is_listed(life):
+    load(life, ROW)
+    case, day = accept(life, on_paper(life)), str(days(-5))
+    load(life, ROW | {"reading": "600", "read_on": day, "removed_on": day})
+    life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=560, sure=True))
+
+    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]

@@ -71,7 +71,7 @@ meters:
     swap: Replacement
     fitting: New meter
     removal: Removal
-    reversal: REVERSED, void
+    reversal: REVERSE an earlier line
   billing:
     kind: Line
     case_number: Case number

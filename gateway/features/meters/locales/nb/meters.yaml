@@ -71,7 +71,7 @@ meters:
     swap: Bytte
     fitting: Ny måler
     removal: Nedtak
-    reversal: ANGRET, gjelder ikke
+    reversal: TILBAKEFØR tidligere linje
   billing:
     kind: Linje
     case_number: Saksnummer

@@ -71,7 +71,7 @@ meters:
     swap: Byte
     fitting: Ny målar
     removal: Nedtaking
-    reversal: ANGRA, gjeld ikkje
+    reversal: TILBAKEFØR tidlegare linje
   billing:
     kind: Linje
     case_number: Saksnummer

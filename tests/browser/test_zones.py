@@ -5,10 +5,16 @@ from __future__ import annotations
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import NewWindow
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
+
+
+def open_routing(window: Window) -> None:
+    window.press("Fordeling, foretak og innsyn")
+    window.page.wait_for_selector("#administrer")
+    window.reveal('form[action$="/sone"]')
 
 
 def test_zone_is_created_and_a_case_is_routed_to_it(
@@ -35,12 +41,12 @@ def test_zone_is_created_and_a_case_is_routed_to_it(
 
     caseworker = new_client("operator", viewport={"width": 390, "height": 844})
     caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
-    caseworker.reveal('form[action$="/sone"]')
+    open_routing(caseworker)
     caseworker.page.select_option("[name=zone]", code)
     caseworker.press("Flytt til sonen")
     expect(caseworker.page.locator("#fakta")).to_contain_text(f"Sone {code}")
     expect(caseworker.page.locator("#tidslinje")).to_contain_text("Flyttet til en annen sone")
-    caseworker.reveal('form[action$="/fordel"]')
+    open_routing(caseworker)
     caseworker.page.select_option("[name=person_id]", label="Siri Saksbehandler")
     caseworker.press("Gi saken til")
     expect(caseworker.page.locator("#fakta")).to_contain_text("Siri Saksbehandler")

@@ -68,6 +68,8 @@ class LayerContent(Reading):
     """The line numbers of SOSI curves that are part of a surface or a route."""
     bounding_pipes: set[int] = field(default_factory=set)
     """Those that bound a surface, but are pipes themselves."""
+    curve_facts: dict[int, dict[str, str]] = field(default_factory=dict)
+    """What each SOSI curve says of itself, by line number."""
 
     def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
         """Record a fault with the number of objects before it, which locates it in a long line."""
@@ -78,22 +80,23 @@ class LayerContent(Reading):
     ) -> None:
         """Take over the geometry that the parser has just added."""
         lines: list[Line] = self.surfaces[0].boundary if self.surfaces else self.lines
+        facts = facts_of(attributes, collection)
         if self.surfaces:
             self.boundaries.update(each.line for each in lines)
+        elif kind and lines:
+            self.curve_facts[lines[0].line] = facts
         if self.surfaces and kind == "FLATE":
             pipes = (
                 x for x in lines if services_in(x.code) or kind_of(x.code, is_line=True) != OTHER
             )
             self.bounding_pipes.update(each.line for each in pipes)
-        paths, polygons = list[Ring](), list[list[Ring]]()
-        for each in lines:
-            is_ring = kind == "FLATE" or each.ring is not None
-            if is_ring and (each.ring == 0 or not polygons):
-                polygons.append([])
-            if len(path := [(at.east, at.north) for at in path_of(each)]) > 1:
-                (polygons[-1] if is_ring else paths).append(path)
         line = self.surfaces[0].line if self.surfaces else lines[0].line if lines else 0
-        self.features.append(Feature(line, paths, polygons, facts_of(attributes, collection)))
+        if self.surfaces and kind == "TRASE":
+            for each in lines:
+                own = _along_route(self.curve_facts[each.line], facts)
+                self.features.append(Feature(line, *_shapes([each], kind), own))
+        else:
+            self.features.append(Feature(line, *_shapes(lines, kind), facts))
         self.lines, self.points, self.surfaces = [], [], []
 
     def end_collection(self, members: Mapping[str, Any]) -> None:
@@ -104,6 +107,25 @@ class LayerContent(Reading):
             raise Unusable("other_format", name="Esri JSON")
         if is_partial(members):
             raise Unusable("incomplete", objects=members["features"])
+
+
+def _shapes(lines: list[Line], kind: str) -> tuple[list[Ring], list[list[Ring]]]:
+    """Return the open paths and the polygons of an object."""
+    paths, polygons = list[Ring](), list[list[Ring]]()
+    for each in lines:
+        is_ring = kind == "FLATE" or each.ring is not None
+        if is_ring and (each.ring == 0 or not polygons):
+            polygons.append([])
+        if len(path := [(at.east, at.north) for at in path_of(each)]) > 1:
+            (polygons[-1] if is_ring else paths).append(path)
+    return paths, polygons
+
+
+def _along_route(curve: dict[str, str], route: dict[str, str]) -> dict[str, str]:
+    """Prefer the curve's facts, unless only the route names a network."""
+    is_route_first = curve["network"] == "other" != route["network"]
+    first, second = (route, curve) if is_route_first else (curve, route)
+    return {key: value or second[key] for key, value in first.items()}
 
 
 @lru_cache(maxsize=4096)

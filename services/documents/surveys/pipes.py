@@ -56,10 +56,15 @@ def services_in(text: str) -> set[str]:
     for word in _WORD.findall(text[:LONGEST_VALUE].upper()):
         for service, names in spellings()["services"].items():
             is_code = len(word) <= 5 and word.startswith(tuple(names["codes"]))
-            if is_code or any(part in word for part in names["words"]):
+            if is_code or any(_has_part(word, part, names) for part in names["words"]):
                 named.add(service)
                 break
     return named
+
+
+def _has_part(word: str, part: str, names: Mapping[str, list[str]]) -> bool:
+    before, found, _ = word.partition(part)
+    return bool(found) and (not before or before.endswith(tuple(names.get("after", [""]))))
 
 
 def dimension_of(code: str, attributes: Mapping[str, Any]) -> Stated:

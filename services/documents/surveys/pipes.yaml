@@ -1,15 +1,20 @@
 # How surveys and map layers write a pipe's service, dimension and material. Names are compared in upper case, without punctuation.
 
 # codes: beginnings of pipe codes (`VL`, `SPP`). words: parts of object types (`Spillvannsledning`). A word's first match wins.
+# after: what may precede one of the words in a compound. Many words that end in `vann` are not drinking water.
 # `wastewater` does not say which sewer, but rules out water.
 # The forms cannot list drains, so they are exported but not compared.
 services:
-  foul: {codes: [SP], words: [SPILLVANN, SPILLVATN, SPILLVASS, SEWAGE, SANITARY, FOUL]}
-  storm: {codes: [OV], words: [OVERVANN, OVERVATN, OVERVASS, STORM]}
+  foul: {codes: [SP], words: [SPILLVANN, SPILLVATN, SPILLVASS, GRÅV, SVARTVANN, SEWAGE, SANITARY, FOUL]}
+  storm: {codes: [OV], words: [OVERVANN, OVERVATN, OVERVASS, OVERFLATEV, REGNV, TAKV, STORM, SURFACE, RAINWATER]}
   combined: {codes: [AF], words: [FELLES, COMBINED]}
   drain: {codes: [DR], words: [DRENS]}
   wastewater: {codes: [], words: [AVLØP, AVLOP, AVLOEP, AVLAUP, KLOAKK, SEWER, WASTE]}
-  water: {codes: [VL], words: [VANN, VASS, VATN, WATER]}
+  water:
+    codes: [VL]
+    words: [VANN, VASS, VATN, WATER]
+    after: [DRIKKE, FORBRUKS, RÅ, RAA, RENT, REIN, KALDT, BRANN, SLOKKE, SPRINKLER, SOMMER, HOVED, HOVUD, STIKK, LEDNING, LEDNINGER, LEIDNING, RØR, NETT, VA, VL,
+            NY, NYE, EKS, EKSISTERENDE, PLANLAGT, NEDLAGT, PRIVAT, PRIVATE, KOMMUNAL, KOMMUNALE, KOMMUNALT, OFFENTLIG, DRINKING, POTABLE, RAW, MAIN]
 
 # Attribute names, the most specific first.
 dimension_fields: [UTVENDIGDIAMETER, YTREDIAMETER, DIAMETERYTRE, DIMENSJON, RØRDIMENSJON, DIM, DIMENSION, DIAMETER,

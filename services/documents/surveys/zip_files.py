@@ -18,11 +18,14 @@ MAX_UNPACKED_BYTES = 300 * 1024 * 1024
 _SHAPEFILE = (".shp", ".shx", ".dbf", ".prj", ".cpg")
 """The parts of a Shapefile. The first three are mandatory."""
 _WHOLE_FILES = (".gpkg", ".geojson", ".sos", ".sosi")
-_NOT_READ = (
-    *(".zip", ".7z", ".rar", ".gz", ".tar", ".tab", ".mif", ".gml", ".kml", ".kmz", ".json"),
-    *(".dxf", ".dwg", ".dgn", ".gdbtable", ".mdb", ".sqlite", ".fgb", ".gmi", ".kof", ".gpx"),
+_COMPANIONS = (
+    *(".qix", ".sbn", ".sbx", ".fbn", ".fbx", ".ain", ".aih", ".atx", ".ixs", ".mxs", ".idm"),
+    *(".ind", ".qpj", ".qmd", ".qml", ".qgs", ".qgz", ".sld", ".lyr", ".lyrx", ".mxd", ".aprx"),
+    *(".shp.xml", ".aux.xml", ".cst", ".lock", ".gpkg-shm", ".ds_store", "thumbs.db", ".ini"),
+    *(".txt", ".md", ".pdf", ".doc", ".docx", ".odt", ".rtf", ".htm", ".html", ".log", "readme"),
+    *(".png", ".jpg", ".jpeg", ".tif", ".tiff", ".tfw", ".jgw", ".pgw", "license"),
 )
-"""Files that may hold map data, which the layer would lack."""
+"""Indexes, styles, metadata, documents and pictures. Any other file may hold map data."""
 _UNSAVED = (".gpkg-wal", ".gpkg-journal")
 """SQLite's files with changes that the GeoPackage beside them does not have yet."""
 _UTF8_NAME = 0x800
@@ -36,13 +39,15 @@ def data_sets(content: bytes) -> Iterator[tuple[str, dict[str, bytes]]]:
             _path_of(each): each
             for each in archive.infolist()
             if "/._" not in f"/{each.filename}"  # macOS adds one for each file
+            and not each.filename.endswith(("/", "\\"))
         }
         # A lost .shp leaves its .shx behind, while a .dbf alone is a table without geometry.
         shapefiles = sorted({x.with_suffix(".shp") for x in members if x.suffix in _SHAPEFILE[:2]})
         whole = [path for path in members if path.suffix in _WHOLE_FILES]
         if bool(shapefiles) + len(whole) != 1:
             raise Unusable("zip_content")
-        if other := next((path for path in members if path.suffix in _NOT_READ), None):
+        known = (*_SHAPEFILE, *_WHOLE_FILES, *_UNSAVED, *_COMPANIONS)
+        if other := next((path for path in members if not path.name.endswith(known)), None):
             raise Unusable("zip_other", name=printable(other.name, LONGEST_TEXT))
         if any(each.file_size for path, each in members.items() if path.suffix in _UNSAVED):
             raise Unusable("still_open")

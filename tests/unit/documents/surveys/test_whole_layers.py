@@ -148,7 +148,7 @@ def test_only_the_map_data_counts_towards_the_size_of_a_zip(tmp_path):
     assert with_large("Eksport/a.cpg") == {"fault": "zip_too_large", "facts": {"most": 300}}
 
 
-@pytest.mark.parametrize("name", ["avlop.zip", "avlop.tab"])
+@pytest.mark.parametrize("name", ["avlop.zip", "avlop.tab", "b.csv", "b.ndjson", "b.xml"])
 def test_map_data_that_is_not_read_refuses_a_zip(tmp_path, name):
     write_pipes(tmp_path / "a.shp")
     (tmp_path / name).write_bytes(b"more pipes")
@@ -172,16 +172,43 @@ def test_a_dimension_loses_no_digits(tmp_path, written, shown):
     assert read(file.read_bytes())[1][0]["dimension"] == shown
 
 
-def test_a_pipe_that_bounds_an_area_stays_in_the_layer():
-    def curve(serial, code, *points):
-        positions = "\n".join(f"{NORTH + north} {EAST + east}" for east, north in points)
-        return f".KURVE {serial}:\n..OBJTYPE {code}\n..NØ\n{positions}\n"
+SOSI_HEADER = ".HODE\n..TEGNSETT UTF-8\n..TRANSPAR\n...KOORDSYS 22\n...ORIGO-NØ 0 0\n...ENHET 1\n"
 
-    header = ".HODE\n..TEGNSETT UTF-8\n..TRANSPAR\n...KOORDSYS 22\n...ORIGO-NØ 0 0\n...ENHET 1\n"
+
+def curve(serial, code, *points):
+    positions = "\n".join(f"{NORTH + north} {EAST + east}" for east, north in points)
+    return f".KURVE {serial}:\n..OBJTYPE {code}\n..NØ\n{positions}\n"
+
+
+def test_a_route_adds_only_what_its_curves_do_not_say():
+    main = curve(1, "Vannledning\n..DIMENSJON 600", (0, 0), (9, 0))
+    trench = curve(2, "Grøft", (9, 0), (9, 9))
+    route = ".TRASE 3:\n..OBJTYPE Spillvannsledning\n..DIMENSJON 200\n..REF :1 :2\n"
+    _, pipes = read(f"{SOSI_HEADER}{main}{trench}{route}.SLUTT\n".encode())
+
+    assert [(x["network"], x["dimension"]) for x in pipes] == [("water", "600"), ("sewage", "200")]
+
+
+@pytest.mark.parametrize(
+    ("network", "tables"),
+    [
+        ("water", "Vann Drikkevann Hovedvannledning VA_Vann EksisterendeVannledning Råvann"),
+        ("stormwater", "Overflatevann Regnvann Takvann"),
+        ("other", "Sigevann Kjølevann Groundwater"),
+        ("sewage", "Gråvann"),
+    ],
+)
+def test_not_every_word_that_ends_in_water_names_the_water_network(tmp_path, network, tables):
+    for table in tables.split():
+        write(file := tmp_path / f"{table}.gpkg", PIPE, {"TEMA": ""}, layer=table)
+        assert (table, read(file.read_bytes())[1][0]["network"]) == (table, network)
+
+
+def test_a_pipe_that_bounds_an_area_stays_in_the_layer():
     pipe, fence = (
         curve(1, "Vannledning", (0, 0), (9, 0)),
         curve(2, "Gjerde", (9, 0), (9, 9), (0, 0)),
     )
-    outcome, pipes = read(f"{header}{pipe}{fence}.FLATE 3:\n..REF :1 :2\n.SLUTT\n".encode())
+    outcome, pipes = read(f"{SOSI_HEADER}{pipe}{fence}.FLATE 3:\n..REF :1 :2\n.SLUTT\n".encode())
 
     assert (outcome, pipes[0]["network"]) == ({"objects": 1, "skipped": 1}, "water")

@@ -116,6 +116,8 @@ def derive(facts: Sequence[Fact]) -> Meter:
     for day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
         is_older = any((each.day or each.recorded_on) < day for each in counted)
         for fact in _in_order([each[-1] for each in of_day], meter if is_older else None):
+            if meter and _is_misplaced(meter, fact, counted):
+                meter = meter._replace(place=fact.place, has_conflict=True)
             meter = _after(meter, fact)
             if not (fact.is_from_case and not meter.place.may_be(fact.place)):
                 counted.append(fact)
@@ -152,6 +154,23 @@ def _in_order(of_day: list[Fact], meter: Meter | None) -> list[Fact]:
         return fact.kind == "removed" and (was_there or 0 < (fact.reading or 0) <= fitted_with)
 
     return sorted(of_day, key=lambda x: not is_first(x))
+
+
+def _is_misplaced(meter: Meter, fact: Fact, earlier: list[Fact]) -> bool:
+    """Return whether only facts without a date have the meter elsewhere than a case, and weakly.
+
+    An imported row outweighs the case unless another row agrees with the case, or it lists a meter
+    that was never read, as a stock list does, and the case fits it.
+    """
+    if not fact.is_from_case or meter.removed_on or meter.place.may_be(fact.place):
+        return False
+    since = max((n for n, x in enumerate(earlier) if x.day), default=0)
+    places = [
+        x.place
+        for x in earlier[since:]
+        if x.day or (not x.is_correction and (x.reading or fact.removed_on))
+    ]
+    return not places or any(each.may_be(fact.place) for each in places)
 
 
 def _after(meter: Meter | None, fact: Fact) -> Meter:

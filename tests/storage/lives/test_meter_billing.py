@@ -195,7 +195,7 @@ def test_a_job_without_answers_is_listed_until_staff_complete_or_dismiss_it(life
 
 
 def test_a_mistyped_number_leaves_the_neighbours_meter_and_its_correction_replaces_the_line(life):
-    load(life, ROW, {"number": "1001", "address": "Storgata 3"})
+    load(life, ROW, {"number": "1001", "address": "Storgata 3", "reading": "12"})
     accept(life, case := on_paper(life))
     assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1001")
     assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1001"]
@@ -214,7 +214,7 @@ def test_a_mistyped_number_leaves_the_neighbours_meter_and_its_correction_replac
 
 
 def test_a_number_that_is_sent_later_is_questioned_like_one_in_the_form(life):
-    load(life, ROW, {"number": "1001", "address": "Storgata 3"})
+    load(life, ROW, {"number": "1001", "address": "Storgata 3", "reading": "12"})
     accept(life, case := life.town.submit("VMAL", **swap("1000", None, properties=[PLACE])))
 
     with pytest.raises(RemoteRefusal) as refusal:
@@ -388,3 +388,18 @@ def test_an_imported_row_that_repeats_a_corrected_reading_is_listed(life):
     life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=560, sure=True))
 
     assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]
+
+
+def test_a_stock_list_or_a_correction_without_a_date_overrides_no_case(life):
+    load(life, ROW)
+    accept(life, on_paper(life))
+    in_stock = [{"number": number, "address": "Lagerveien 1"} for number in ("1000", "1001")]
+    assert load(life, *in_stock) == {"ignored": 2}
+    with pytest.raises(RemoteRefusal):
+        life.call("staff", CorrectMeter(**in_stock[1], reading="3"))
+
+    found = life.call("staff", ListMeters()).items
+    assert {x.number: (x.place.address, bool(x.removed_on)) for x in found} == {
+        "1000": (PLACE["address"], True),
+        "1001": (PLACE["address"], False),
+    }

@@ -10,7 +10,18 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, and_, case, exists, func, literal, select, tuple_
+from sqlalchemy import (
+    ColumnElement,
+    Row,
+    and_,
+    case,
+    exists,
+    func,
+    literal,
+    select,
+    tuple_,
+    union_all,
+)
 from sqlalchemy.orm import Session, aliased
 
 from services.cases.contract.case_numbers import full_number
@@ -50,7 +61,22 @@ _CORRESPONDENT = case(
     else_=Document.correspondent,
 )
 """A name that is shielded in one entry is masked in all the entries of the case."""
-_HIDES_ADDRESS = PublicJournal.types_without_address.has_key(CaseAccess.type)
+_source, _its_journal = aliased(CaseAccess), aliased(PublicJournal)
+_MASKED_PLACES = union_all(
+    select(_source.utility, _source.place)
+    .join(_other, _other.case_id == _source.case_id)
+    .join(_its_shielding, _its_shielding.document_id == _other.id)
+    .where(_its_shielding.lifted_at.is_(None)),
+    select(_source.utility, _source.place)
+    .join(_its_journal, _its_journal.utility == _source.utility)
+    .where(_its_journal.types_without_address != [])
+    .where(_its_journal.types_without_address.has_key(_source.type)),
+)
+_COPIES_MASKED_PLACE = (CaseAccess.cadastral_numbers == "") & tuple_(
+    CaseAccess.utility, CaseAccess.place
+).in_(_MASKED_PLACES)
+"""A case that names no property, such as an appeal, has the address of the case that it follows."""
+_HIDES_ADDRESS = PublicJournal.types_without_address.has_key(CaseAccess.type) | _COPIES_MASKED_PLACE
 _PLACE = case((_HIDES_ADDRESS | _case_has_shielded(), ""), else_=CaseAccess.place)
 """An address identifies the people who live there, so any shielding in the case masks it."""
 

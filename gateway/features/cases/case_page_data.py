@@ -13,7 +13,7 @@ from fastapi import Response
 from starlette.background import BackgroundTask
 
 from gateway.features.cases.changes import changes_by_item, sketch
-from gateway.features.cases.progress import is_closed_unapproved, progress_steps
+from gateway.features.cases.progress import ENDED, is_closed_unapproved, progress_steps
 from gateway.platform.resources import GATEWAY
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
@@ -80,6 +80,7 @@ class CasePageData:
             "on_map": self._is_on_map,
             "way": progress_steps(self.case, self.timeline),
             "closed_unapproved": is_closed_unapproved(self.case, self.timeline),
+            "has_ended": self.case.status in ENDED,
             "closed_because": self._closed_because,
             "manholes": self.count_manholes(),
             "actions": {action.name: action for action in self.case.actions},

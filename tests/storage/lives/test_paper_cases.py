@@ -386,3 +386,27 @@ def test_the_letter_to_the_appeal_body_names_the_firm_that_appealed(life):
     life.others.call(PrepareAppeal(**life.on, letter="Sendes videre", reason="Vi står fast"))
 
     assert "Ada Rør AS klaget" in life.town.letter(life.town.case_id, "appeal")
+
+
+def test_an_appeal_does_not_publish_the_shielded_address_of_the_decided_case(life):
+    others = life.others
+    case = others.decide(others.register("SAN", ago=0))
+    appeal = others.register("KLAGE", 0, followed_case=case.number)
+    page = f"/offentlig-journal?q={appeal.number}"
+    application = others.entries(case)[0]
+    assert PLACE["address"] in life.town.shown(page, "public")
+
+    others.call(ShieldDocument(document_id=application.document_id, **SHIELD))
+    assert PLACE["address"] not in life.town.shown(page, "public")
+
+
+def test_a_case_that_has_ended_offers_no_transfer_and_no_other_zone(life):
+    case = life.others.register("SAN")
+
+    def forms():
+        page = life.town.get("staff", f"/saker/{case.case_id}?utvid=1").text
+        return re.findall(r'/(sone|bytt-foretak)"', page)
+
+    assert forms() == ["sone", "bytt-foretak"]
+    life.others.decide(case, "refused")
+    assert forms() == []

@@ -10,9 +10,9 @@ from fastapi import Query, Request, Response
 from gateway.features.addresses.form_rows import pick_value
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.contractor import case_highlights
-from gateway.features.cases.contractor.cases import ENDED
 from gateway.features.cases.corrections import Corrections
 from gateway.features.cases.dialogue import mark_messages_read
+from gateway.features.cases.progress import ENDED
 from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Contractor

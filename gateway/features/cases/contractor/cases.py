@@ -9,6 +9,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.cases.contractor.start_page import show_start
 from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, view_address
+from gateway.features.cases.progress import ENDED
 from gateway.features.cases.reference_data import reference_data
 from gateway.platform.session import Contractor
 from gateway.ui.forms import on_refusal, read_form, submit
@@ -23,7 +24,6 @@ from services.cases.contract.operations.parties import (
 from services.cases.contract.types.enums import FirmTask, Status
 
 router = contractor_pages()
-ENDED: list[Status] = ["closed", "closed_unanswered", "withdrawn", "lapsed", "dismissed", "refused"]
 DECIDED: list[Status] = ["approved", "approved_with_conditions", "statement_given"]
 PAGE = 25
 

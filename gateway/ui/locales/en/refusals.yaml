@@ -41,7 +41,7 @@ refusal:
   CaseNotFound: We cannot find the case.
   NoSuchCaseType: We cannot find the case type.
   RoleMissing: You do not have the role this requires.
-  ActionNotOpen: The case has changed since you opened it, so this cannot be done now.
+  ActionNotOpen: This cannot be done with the case's current status.
   StaleVersion: Someone else has saved changes since you opened this.
   InvalidForm: Some answers in the form need correcting.
   FormIncomplete: Complete the missing information before you submit.
@@ -130,7 +130,7 @@ refusal_detail:
   FreezesOverlap: It runs from {starts_at} to {ends_at}. Edit that period instead.
   TooManySends: "Try again in {wait}."
   TooManyTries: "Try again in {wait}."
-  ActionNotOpen: Someone else may have done it first.
+  ActionNotOpen: The case may have changed since you opened it.
   WrongLogin: After several failed attempts, you must wait a while before the correct password will work. You can also select “Forgotten your password?” to set a new one.
   BlockedByFirm: Your password is correct. Contact your firm's user administrator.
   WrongCode: "Attempts left: {tries_left}."

@@ -41,7 +41,7 @@ refusal:
   CaseNotFound: Vi finner ikke saken.
   NoSuchCaseType: Vi finner ikke sakstypen.
   RoleMissing: Du har ikke rollen som trengs for å gjøre dette.
-  ActionNotOpen: Saken har endret seg siden du åpnet den, så dette kan ikke gjøres nå.
+  ActionNotOpen: Dette kan ikke gjøres med sakens nåværende status.
   StaleVersion: Noen andre har lagret i mellomtiden.
   InvalidForm: Noen av svarene i skjemaet må rettes.
   FormIncomplete: Noe mangler før du kan sende inn.
@@ -130,7 +130,7 @@ refusal_detail:
   FreezesOverlap: "Den varer fra {starts_at} til {ends_at}. Endre den i stedet."
   TooManySends: "Prøv igjen om {wait}."
   TooManyTries: "Prøv igjen om {wait}."
-  ActionNotOpen: Noen andre kan ha vært først.
+  ActionNotOpen: Saken kan ha endret seg siden du åpnet den.
   WrongLogin: Har du prøvd mange ganger, må du vente en stund før riktig passord virker. Du kan også velge «Glemt passord?» og lage et nytt.
   BlockedByFirm: Passordet er riktig. Snakk med brukeradministratoren i foretaket.
   WrongCode: "Du har {tries_left} forsøk igjen."

@@ -41,7 +41,7 @@ refusal:
   CaseNotFound: Vi finn ikkje saka.
   NoSuchCaseType: Vi finn ikkje sakstypen.
   RoleMissing: Du har ikkje rolla som trengst for å gjere dette.
-  ActionNotOpen: Saka har endra seg sidan du opna ho, så dette kan ikkje gjerast no.
+  ActionNotOpen: Dette kan ikkje gjerast med den statusen saka har no.
   StaleVersion: Nokon andre har lagra i mellomtida.
   InvalidForm: Nokre av svara i skjemaet må rettast.
   FormIncomplete: Noko manglar før du kan sende inn.
@@ -130,7 +130,7 @@ refusal_detail:
   FreezesOverlap: "Ho varer frå {starts_at} til {ends_at}. Endre ho i staden."
   TooManySends: "Prøv igjen om {wait}."
   TooManyTries: "Prøv igjen om {wait}."
-  ActionNotOpen: Nokon andre kan ha vore først.
+  ActionNotOpen: Saka kan ha endra seg sidan du opna ho.
   WrongLogin: Har du prøvd mange gonger, må du vente ei stund før rett passord verkar. Du kan òg velje «Gløymt passord?» og lage eit nytt.
   BlockedByFirm: Passordet er rett. Snakk med brukaradministratoren i føretaket.
   WrongCode: "Du har {tries_left} forsøk igjen."

@@ -37,6 +37,7 @@ parties:
   continues: Replaces case {number}
   transfer: Change firm
   transfer_lead: Both firms will be notified. The previous firm immediately loses access to new documents.
+  ended: The case has ended, and cannot be transferred to a firm.
   new_firm: Organisation number of the new firm
   reason: Reason
   reason_help: This appears on the case and in the email to both firms.

@@ -37,6 +37,7 @@ parties:
   continues: Overtar etter sak {number}
   transfer: Bytt foretak
   transfer_lead: Begge foretakene får beskjed. Det gamle mister tilgangen til nye dokumenter med det samme.
+  ended: Saken er avsluttet og kan ikke overføres til et foretak.
   new_firm: Organisasjonsnummeret til det nye foretaket
   reason: Begrunnelse
   reason_help: Står i saken, og i e-posten til begge foretakene.

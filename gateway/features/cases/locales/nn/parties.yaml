@@ -37,6 +37,7 @@ parties:
   continues: Tek over etter sak {number}
   transfer: Byt føretak
   transfer_lead: Begge føretaka får beskjed. Det gamle mistar tilgangen til nye dokument med det same.
+  ended: Saka er avslutta og kan ikkje overførast til eit føretak.
   new_firm: Organisasjonsnummeret til det nye føretaket
   reason: Grunngiving
   reason_help: Står i saka, og i e-posten til begge føretaka.

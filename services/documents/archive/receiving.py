@@ -12,7 +12,7 @@ from services.documents.archive.port import Reply
 from services.documents.archive.sending import WORKER
 from services.documents.archive.store import cases, queue, references
 from services.documents.archive.transitions import confirm, refuse
-from services.documents.model import ArchiveEntry, ArchiveReference, ArchiveReply, Document
+from services.documents.model import ArchiveCase, ArchiveEntry, ArchiveReply, Document
 from services.documents.store import documents
 
 log = logger(__name__)
@@ -27,9 +27,7 @@ def handle_reply(reply: Reply) -> None:
         return
     ids = [printable(id)[:MAX_REFERENCE] for id in (reply.answers, reply.message_id or "")]
     with begin(WORKER) as work:
-        if message := references.find(work.session, ids):
-            _apply(work, message, answer)
-        else:
+        if not _apply(work, ids, answer):
             log.info("archive_reply_unmatched", reference=ids[0])
             early = ArchiveReply(
                 id=new_id(), reference=ids[0], received_at=work.now, answer=answer.model_dump()
@@ -40,38 +38,40 @@ def handle_reply(reply: Reply) -> None:
 def handle_early_reply() -> int:
     """Apply one stored reply whose message is now known. If there is none, purge old ones."""
     with begin(WORKER) as work:
-        found = references.lock_matched_reply(work.session)
-        if found is None:
+        reply = references.lock_matched_reply(work.session)
+        if reply is None:
             references.purge_replies(work.session, work.now - rules.EARLY_REPLY_RETENTION)
             return 0
-        reply, message = found
-        _apply(work, message, Answer.model_validate(reply.answer))
+        _apply(work, [reply.reference], Answer.model_validate(reply.answer))
         work.session.delete(reply)
         return 1
 
 
-def _apply(work: Work, message: ArchiveReference, answer: Answer) -> None:
-    row = queue.lock(work.session, message.document_id)
-    if row is None:
-        return
-    if answer.case_year is not None and answer.case_sequence is not None:
+def _apply(work: Work, ids: list[str], answer: Answer) -> bool:
+    """Return False if no hand-over has a message with any of the ids."""
+    if (found := references.lock(work.session, ids)) is None:
+        return False
+    message, row, known = found
+    if known is None and answer.case_year is not None and answer.case_sequence is not None:
         cases.set_number(work.session, row, answer.case_year, answer.case_sequence, is_manual=False)
     if answer.kind == "receipt" and answer.has_entry and not message.is_update:
-        _on_entry_filed(work, row, answer)  # whichever attempt it answers
+        _on_entry_filed(work, row, answer, known)  # whichever attempt it answers
     elif message.message_id != row.message_id:
-        return
+        return True
     elif answer.kind == "receipt" and message.is_update:
         _on_update_filed(work, row)
     elif row.state in queue.OPEN:
         _on_no_receipt(work, row, answer)
+    return True
 
 
-def _on_entry_filed(work: Work, row: ArchiveEntry, answer: Answer) -> None:
+def _on_entry_filed(
+    work: Work, row: ArchiveEntry, answer: Answer, known: ArchiveCase | None
+) -> None:
     if row.filed_at is not None:
         if row.filed_by:
             log.warning("archive_receipt_after_manual_filing", document_id=row.document_id)
         return
-    known = cases.find_number(work.session, row.case_id)
     year = answer.case_year or (known.year if known else None)
     sequence = answer.case_sequence or (known.sequence if known else None)
     if year and sequence:

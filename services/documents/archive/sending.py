@@ -123,6 +123,7 @@ def _claim_all(work: Work, rows: Sequence[ArchiveEntry]) -> list[Claim]:
         else:
             entry = messages.Entry(document, shieldings.get(document.id))
             claims.append(_claim(row, folder, entry, due_at))
+    queue.save_all(session, [row for row in rows if row not in session.deleted])
     references.add(session, [claim.reference(claim.message_id) for claim in claims])
     return claims
 
@@ -203,6 +204,7 @@ def _record(claims: Sequence[Claim], outcomes: Mapping[str, Outcome]) -> None:
                 sent.append(claim.reference(outcome.reference))
             if row and _is_current(row, claim):
                 _settle(row, claim, outcome, work.now)
+        queue.save_all(work.session, rows.values())
         references.add(work.session, sent)
 
 

@@ -114,8 +114,8 @@ def typeset_receipt(work: Work, document: Document) -> None:
     Concurrent readers wait on the row lock. Rendering is deterministic, so a retry after a crash
     produces the same bytes.
     """
-    work.session.refresh(document, with_for_update=True)
+    content = letters.lock_with_content(work.session, document)
     if document.sha256 is None:
-        pdf = outside(typeset, letters.get_content(work.session, document))
+        pdf = outside(typeset, content)
         document.sha256, document.size = store_content(pdf), len(pdf)
         ensure_stored(work.session, document.sha256)

@@ -6,7 +6,7 @@ import json
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import select, update
+from sqlalchemy import func, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -16,6 +16,12 @@ from services.documents.contract.types import LetterKind
 from services.documents.model import Document, Firm, LetterJob, RecordSheet, Utility
 
 UTM_32 = 25832
+_CONTENT = func.coalesce(
+    select(RecordSheet.sheet).where(RecordSheet.document_id == Document.id).scalar_subquery(),
+    select(LetterJob.content)
+    .where(LetterJob.case_id == Document.case_id, LetterJob.document_id == Document.id)
+    .scalar_subquery(),
+)
 _ORDER = """
 INSERT INTO letter_job (
     id, utility, case_id, letter, revision, language, content, created_at, attempts,
@@ -123,10 +129,15 @@ def letterhead_of(session: Session, utility_id: str) -> dict[str, Any] | None:
 
 def get_content(session: Session, document: Document) -> dict[str, Any]:
     """Return the layout input of a journalled receipt or generated entry."""
-    if record := session.get(RecordSheet, document.id):
-        return record.sheet
-    its_job = LetterJob.case_id == document.case_id, LetterJob.document_id == document.id
-    return session.scalars(select(LetterJob).where(*its_job)).one().content
+    found = session.scalars(select(_CONTENT).select_from(Document).filter_by(id=document.id))
+    return dict(found.one())
+
+
+def lock_with_content(session: Session, document: Document) -> dict[str, Any]:
+    """Lock and reload a receipt or generated entry, and return its layout input."""
+    chosen = select(Document, _CONTENT).where(Document.id == document.id)
+    locked = chosen.with_for_update(of=Document).execution_options(populate_existing=True)
+    return dict(session.execute(locked).one()[1] or {})
 
 
 def coordinate_system_of(session: Session, utility_id: str) -> int:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -131,6 +131,18 @@ def lock_all(session: Session, document_ids: Sequence[str]) -> dict[str, Archive
     chosen = select(ArchiveEntry).where(ArchiveEntry.document_id.in_(document_ids))
     rows = session.scalars(chosen.order_by(ArchiveEntry.document_id).with_for_update())
     return {row.document_id: row for row in rows}
+
+
+def save_all(session: Session, rows: Collection[ArchiveEntry]) -> None:
+    """Write locked hand-overs in one statement, where a flush needs one each, and detach them."""
+    names = ArchiveEntry.__table__.columns.keys()
+    values = [{name: getattr(row, name) for name in names} for row in rows]
+    for row in rows:
+        session.expunge(row)
+    if values:
+        new = insert(ArchiveEntry).values(values)
+        changes = {name: new.excluded[name] for name in names if name != "document_id"}
+        session.execute(new.on_conflict_do_update(index_elements=["document_id"], set_=changes))
 
 
 def lock(session: Session, document_id: str) -> ArchiveEntry | None:

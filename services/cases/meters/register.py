@@ -133,11 +133,19 @@ def mark_repeats(session: Session, utility: str, job: Sequence[Fact], *, dispute
             .filter_by(utility=utility, key=fact.key)
             .where(MeterFact.kind.in_(kinds))
         )
-        for row in session.scalars(rows.filter_by(removed_on=fact.removed_on)).all():
-            is_here = fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields))
-            if is_here and (disputed or not _has_other_reading(row, fact)):
+        for row in session.scalars(rows).all():
+            is_older = bool(row.read_on and fact.day and row.read_on < fact.day)
+            is_news = bool(fact.removed_on) or not is_older
+            if _repeats(row, fact) and (is_news if disputed else not _has_other_reading(row, fact)):
                 row.kind = kinds[row.kind]
     session.flush()
+
+
+def _repeats(row: MeterFact, fact: Fact) -> bool:
+    """Return whether a row has a job's place, and its removal, its use or its reading."""
+    is_here = fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields))
+    has_reading = row.read_on == fact.read_on and not _has_other_reading(row, fact)
+    return is_here and (row.removed_on == fact.removed_on or has_reading)
 
 
 def _has_other_reading(row: MeterFact, fact: Fact) -> bool:

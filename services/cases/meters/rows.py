@@ -117,7 +117,9 @@ def _address(row: Mapping[str, str]) -> str:
     elif house and street_of(f"gate {house}").number != street_of(address).number:
         _refuse("house", "meter_columns_differ")
     named = street_of(address)
-    if letter and not named.letter and named.number is not None:
+    if letter and named.number is None:  # the house number is in a column that is not read
+        _refuse("address", "meter_house_missing")
+    if letter and not named.letter:
         street, number, rest = address.partition(f" {named.number}")
         address = street + number + letter + rest
     elif letter and named.letter not in ("", letter.lower()):

@@ -200,9 +200,12 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
 def _last_reading(
     counted: list[Fact], recorded: Sequence[Fact]
 ) -> tuple[float | None, date | None]:
-    """A reading without a date replaces a dated one only if it came later and is higher."""
+    """A reading without a date replaces a dated one only if it came later and is higher.
+
+    On the day of a removal, only a correction replaces the job's reading.
+    """
     dated = [
-        (x.read_on, n, x.reading)
+        (x.read_on, x.is_correction or x.kind == "removed", n, x.reading)
         for n, x in enumerate(counted)
         if x.read_on and x.reading is not None
     ]
@@ -211,7 +214,7 @@ def _last_reading(
     ]
     if not dated:
         return undated[-1][1] if undated else None, None
-    read_on, _, reading = max(dated)
+    read_on, _, _, reading = max(dated)
     if undated and undated[-1][0] >= read_on and undated[-1][1] > reading:
         return undated[-1][1], None
     return reading, read_on

@@ -55,7 +55,7 @@ class Columns:
         own = _cells(row, self.mapping)
         if not self.fallbacks:
             return own
-        is_earlier = bool(self.by_year) and not own.get(self.by_year[0], "").strip("-–")
+        is_earlier = bool(self.by_year) and not own.get(self.by_year[0], "").strip("-–0.,")
         others = {x: n for x, n in self.fallbacks.items() if is_earlier or x not in self.by_year}
         return _cells(row, others) | {
             x: own[x] for x in own if not (is_earlier and x in self.by_year)

@@ -403,3 +403,26 @@ def test_a_stock_list_or_a_correction_without_a_date_overrides_no_case(life):
         "1000": (PLACE["address"], True),
         "1001": (PLACE["address"], False),
     }
+
+
+def test_a_jobs_final_reading_counts_before_a_row_of_the_same_day(life):
+    def meter():
+        found = life.call("staff", GetMeter(number="1000")).meter
+        return found.reading, found.has_conflict
+
+    load(life, ROW | {"reading": "590", "read_on": str(days(-5))})
+    case = accept(life, on_paper(life))
+    assert meter() == (600, False)
+
+    load(life, ROW | {"reading": "600", "read_on": str(days(-5))})
+    life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=595, sure=True))
+    assert meter() == (595, True)
+
+
+def test_a_row_from_before_a_job_does_not_repeat_it(life):
+    load(life, ROW)
+    case = accept(life, on_paper(life, "1001", "1000"))
+    numbers = {"old_meter_number": "1000", "new_meter_number": "1001"}
+    life.others.call(ReportMeterWork(case_id=case.case_id, **numbers, sure=True))
+
+    assert life.call("staff", ListMeters(conflicts=True)).items == []

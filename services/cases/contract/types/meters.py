@@ -41,6 +41,9 @@ METER_COLUMNS = ColumnSpec(
         "address": [
             "anleggsadresse",
             "eiendomsadresse",
+            "leveringsadresse",
+            "installasjonsadresse",
+            "maleradresse",
             "gateadresse",
             "adresse",
             "address",

@@ -22,7 +22,7 @@ meters:
   in_use: In use
   removed: Removed {day}
   conflict: Conflicting entries
-  conflict_help: A case has reported the meter at another place, or it was read after its removal. Correct a wrong case on that case, and delete a wrong row here. Otherwise save the right place or removal with today's date.
+  conflict_help: A case and an import disagree about the place or the reading, or the meter was read after its removal. Correct a wrong case on the case, and delete a wrong row here. Otherwise save the right place or removal with today's date.
   history: History
   recorded: Recorded
   source: Case or action
@@ -134,7 +134,7 @@ field:
   meter_was_removed: The meter was removed on {day}. Only a later reading puts it back in use.
   meter_used_later: The meter has been read or fitted since this date.
   meter_moved_later: A correction or a later entry has the meter at {place}.
-  meter_read_later: The register has a corrected or later reading.
+  meter_read_later: The register has a corrected or later reading, or the final reading of a case.
   meter_reading_undated: Without a date, the reading cannot replace a correction, or lower one that has a date.
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.

@@ -22,7 +22,7 @@ meters:
   in_use: I bruk
   removed: Nedtatt {day}
   conflict: Motstridende opplysninger
-  conflict_help: En sak har meldt måleren på et annet sted, eller den er avlest etter at den ble tatt ned. Rett en feil sak i saken, og slett en feil rad her. Ellers lagrer du riktig sted eller nedtak med dagens dato.
+  conflict_help: En sak og en import er uenige om stedet eller standen, eller måleren er avlest etter at den ble tatt ned. Rett en feil sak i saken, og slett en feil rad her. Ellers lagrer du riktig sted eller nedtak med dagens dato.
   history: Historikk
   recorded: Registrert
   source: Sak eller handling
@@ -134,7 +134,7 @@ field:
   meter_was_removed: Måleren ble tatt ned {day}. Bare en senere avlesning tar den i bruk igjen.
   meter_used_later: Måleren er avlest eller montert etter denne datoen.
   meter_moved_later: En rettelse eller en nyere opplysning har måleren på {place}.
-  meter_read_later: Registeret har en rettet eller nyere avlesning.
+  meter_read_later: Registeret har en rettet eller nyere avlesning, eller sluttstanden fra en sak.
   meter_reading_undated: Uten dato kan ikke standen erstatte en rettelse, eller senke en avlesning med dato.
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.

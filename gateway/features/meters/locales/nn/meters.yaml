@@ -22,7 +22,7 @@ meters:
   in_use: I bruk
   removed: Nedteken {day}
   conflict: Motstridande opplysningar
-  conflict_help: Ei sak har meldt målaren på ein annan stad, eller han er avlesen etter at han vart teken ned. Rett ei feil sak i saka, og slett ei feil rad her. Elles lagrar du rett stad eller nedtaking med datoen i dag.
+  conflict_help: Ei sak og ein import er usamde om staden eller standen, eller målaren er lesen av etter at han vart teken ned. Rett ei feil sak i saka, og slett ei feil rad her. Elles lagrar du rett stad eller nedtak med dagens dato.
   history: Historikk
   recorded: Registrert
   source: Sak eller handling
@@ -134,7 +134,7 @@ field:
   meter_was_removed: Målaren vart teken ned {day}. Berre ei seinare avlesing tek han i bruk igjen.
   meter_used_later: Målaren er avlesen eller montert etter denne datoen.
   meter_moved_later: Ei retting eller ei nyare opplysning har målaren på {place}.
-  meter_read_later: Registeret har ei retta eller nyare avlesing.
+  meter_read_later: Registeret har ei retta eller nyare avlesing, eller sluttstanden frå ei sak.
   meter_reading_undated: Utan dato kan ikkje standen erstatte ei retting, eller senke ei avlesing med dato.
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.

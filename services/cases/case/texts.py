@@ -18,6 +18,7 @@ from services.cases.contract.types.standard_texts import (
 )
 from services.cases.domain import placeholders
 from services.cases.domain.deadlines import local_day
+from services.cases.domain.withheld import PLACEHOLDER, Withheld
 from services.cases.store import identity, standard_texts
 from services.chassis.i18n import show_date
 
@@ -30,6 +31,7 @@ class TextsForCase:
         self._row, self._type = row, case.type
         self._answers = case.type.visible(row.form)
         self._language = identity.get_firm_language(session, row.firm_id, row.utility)
+        self._withheld = (row.withheld if row.firm_id else None) or Withheld()
         self._texts = [
             text for text in standard_texts.list_all(session, row.utility) if self._applies(text)
         ]
@@ -119,10 +121,14 @@ class TextsForCase:
     def _answer(self, name: str) -> str:
         if name not in self._answers:
             return ""
+        if self._withheld.hides_answer(name, self._answers[name]):
+            return PLACEHOLDER[self._language]
         return format_answer(self._type.fields[name], self._answers[name], {}, self._language)
 
     def _fact(self, name: str) -> str:
         row = self._row
+        if name == "tiltakshaver" and self._withheld.client:
+            return PLACEHOLDER[self._language]
         client = self._type.client(row.form) or row.first_applicant
         received = row.received_at and show_date(local_day(row.received_at), self._language)
         return {

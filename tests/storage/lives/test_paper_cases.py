@@ -28,6 +28,7 @@ from services.cases.contract.operations.sent_letters import (
     WithdrawLetter,
 )
 from services.cases.contract.operations.staff_cases import CancelRegistration, CorrectRegistration
+from services.cases.contract.operations.standard_texts import GetCaseTexts
 from services.cases.contract.types.deficiencies import MissingItem
 from services.documents.contract.operations import ShieldDocument
 from services.documents.contract.operations.archive import SetArchiveSettings
@@ -410,3 +411,16 @@ def test_a_case_that_has_ended_offers_no_transfer_and_no_other_zone(life):
     assert forms() == ["sone", "bytt-foretak"]
     life.others.decide(case, "refused")
     assert forms() == []
+
+
+def test_a_standard_text_gives_a_firm_no_shielded_answer(life):
+    others = life.others
+    case = others.register("SAN")
+    others.call(ShieldDocument(document_id=others.entries(case)[0].document_id, **SHIELD))
+    texts = GetCaseTexts(case_id=case.case_id)
+    assert PRIVATE in str(life.call("staff", texts))
+
+    others.call(TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+    for_firm = str(life.call("staff", texts))
+    assert PRIVATE not in for_firm
+    assert "[Skjermet] står ikke som eier" in for_firm

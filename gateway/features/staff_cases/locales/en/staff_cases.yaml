@@ -48,7 +48,7 @@ field:
   postal_lines: Write the address on at most four lines.
   case_without_firm: The case has no firm that could hand it over. Contact us, and we can attach you to it.
   tick_answered: Tick the items that are answered.
-  person_has_appealed: The applicant has appealed the decision. The case can be transferred to a firm once the appeal is settled or withdrawn.
+  person_has_appealed: The applicant has appealed the decision. The decided case can be transferred once the appeal is settled or withdrawn. The appeal's own case cannot.
   same_person: The reply changes the name of the client. Choose whether that is still the applicant, {name}.
   text_or_scan: Write what the applicant answered, or attach a copy.
   tick_letters: Tick at least one letter.

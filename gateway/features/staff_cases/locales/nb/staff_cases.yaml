@@ -48,7 +48,7 @@ field:
   postal_lines: Skriv adressen på høyst fire linjer.
   case_without_firm: Saken har ikke noe foretak som kan gi den fra seg. Ta kontakt med oss, så kan vi knytte dere til den.
   tick_answered: Kryss av for punktene som er besvart.
-  person_has_appealed: Søkeren har klaget på vedtaket. Saken kan overføres til et foretak når klagen er avgjort eller trukket.
+  person_has_appealed: Søkeren har klaget på vedtaket. Saken med vedtaket kan overføres når klagen er avgjort eller trukket. Selve klagesaken kan ikke overføres.
   same_person: Svaret endrer navnet på tiltakshaveren. Velg om det fortsatt er søkeren, {name}.
   text_or_scan: Skriv hva søkeren svarte, eller legg ved en kopi.
   tick_letters: Kryss av for minst ett brev.

@@ -48,7 +48,7 @@ field:
   postal_lines: Skriv adressa på høgst fire linjer.
   case_without_firm: Saka har ikkje noko føretak som kan gi henne frå seg. Ta kontakt med oss, så kan vi knyte dykk til henne.
   tick_answered: Kryss av for punkta som er svara på.
-  person_has_appealed: Søkjaren har klaga på vedtaket. Saka kan overførast til eit føretak når klaga er avgjord eller trekt.
+  person_has_appealed: Søkjaren har klaga på vedtaket. Saka med vedtaket kan overførast når klaga er avgjord eller trekt. Sjølve klagesaka kan ikkje overførast.
   same_person: Svaret endrar namnet på tiltakshavaren. Vel om det framleis er søkjaren, {name}.
   text_or_scan: Skriv kva søkjaren svara, eller legg ved ein kopi.
   tick_letters: Kryss av for minst eitt brev.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Annotated, Any
 
 from fastapi import Request, Response
 
@@ -10,7 +10,7 @@ from gateway.features.cases.contractor.case import show_case
 from gateway.features.owners.sending import recipient_in, send_link
 from gateway.platform.api.downloads import download
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Contractor, Public
+from gateway.platform.session import Caller, Contractor, Public, access_to
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
@@ -99,7 +99,11 @@ async def ask_owner(request: Request, caller: Contractor, case_id: str) -> Respo
 
 @router.post("/saker/{case_id}/fullmakt")
 @on_refusal(show_case)
-async def send_signature(request: Request, caller: Contractor, case_id: str) -> Response:
+async def send_signature(
+    request: Request,
+    caller: Annotated[Caller, access_to(SendOwnerSignature, "contractor")],
+    case_id: str,
+) -> Response:
     form = await read_form(request)
     caller, files = with_idempotency_key(caller, form), form.files("signature")
     if not files:

@@ -35,13 +35,14 @@ SAID: dict[str, Any] = {
 }
 """Sample values by field name, for fields whose type alone gives no sensible value."""
 APART: dict[str, dict[str, Any]] = {
+    "CaseDisposed": {"case_id": "another"},
     "PersonErased": {"person_id": "another"},
     "PracticeErased": {"utility_id": "ovingsvann-0123456789ab"},
 }
 """Field overrides that make erasure events refer to other ids than the remaining samples.
 
-An erased person gets no more notifications, so the result would depend on the event order. Only a
-practice tenant can be erased.
+An erased person or case gets no more notifications, so the result would depend on the event order.
+Only a practice tenant can be erased.
 """
 PLAIN: dict[Any, Any] = {
     int: 1,

@@ -19,6 +19,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.types import DateTime
 
+from services.cases.contract.events.journal import CaseDisposed
+from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.reference_data import ReferenceDataChanged
 from services.chassis.db.tables import EndedSession, Outbox
 from services.chassis.db.transaction import begin
@@ -197,3 +199,16 @@ def test_comparison_detects_a_duplicated_effect(
     handle("cases", [(wrong, event, reported)] * 2)
     assert outcome("cases") != once
     clear_settings()
+
+
+@pytest.mark.parametrize("service", ["notify"], indirect=True)
+def test_a_late_event_restores_nothing_of_a_disposed_case(service: str) -> None:
+    specs = {spec.event: spec for spec in registry(service)}
+    late = sample(CaseReceived, 1)
+    events = sample(CaseDisposed, 2).model_copy(update={"case_id": late.case_id}), late
+    empty(service)
+    handle(service, [(specs[type(x)], x, envelope(x, n)) for n, x in enumerate(events, 1)])
+
+    stored = outcome(service)
+    assert late.place not in str(stored)
+    assert not stored["news"]

@@ -25,6 +25,9 @@ from services.notify.directory.model import (
     Utility,
 )
 
+_DISPOSED = 2**31 - 1
+"""The revision of a disposed case, which no event exceeds."""
+
 
 @dataclass(frozen=True)
 class Recipient:
@@ -157,7 +160,16 @@ def approved_firm(session: Session, utility: str, orgnr: str) -> FirmContact | N
 
 def case_party(session: Session, case_id: str) -> CaseParty | None:
     """Return a case's read model, or None."""
-    return session.get(CaseParty, case_id, populate_existing=True)
+    found = session.get(CaseParty, case_id, populate_existing=True)
+    return found if found and found.revision != _DISPOSED else None
+
+
+def erase_case(session: Session, utility: str, case_id: str) -> None:
+    """Replace a case's row with a tombstone, so that no late event restores it."""
+    tombstone = {"case_id": case_id, "utility": utility, "revision": _DISPOSED, "type_title": {}}
+    texts = dict.fromkeys(("place", "customer", "own_reference", "firm_id", "status"), "")
+    nulls = dict.fromkeys(("number", "contact_id", "caseworker_id"))
+    upsert(session, CaseParty, {**tombstone, **texts, **nulls})
 
 
 def numbered_case(session: Session, utility: str, number: str) -> CaseParty | None:

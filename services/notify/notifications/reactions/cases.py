@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-from sqlalchemy import delete, update
+from sqlalchemy import update
 
 from services.cases.contract.events import (
     completion,
@@ -82,7 +82,7 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
     """Update the case's parties and status, link urgent work to incidents, and queue
     notifications.
     """
-    contacts.upsert(
+    is_newest = contacts.upsert(
         work.session,
         CaseParty,
         {
@@ -100,6 +100,8 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
             "status": event.status,
         },
     )
+    if not is_newest and contacts.case_party(work.session, event.case_id) is None:
+        return  # the case has been disposed of
     if isinstance(event, orders.OrderPlaced) and event.order.urgent:
         page_for_order(work, event)
     if isinstance(event, orders.UrgentOrderRegistered | urgent_work.ApplicationOwed):
@@ -116,7 +118,7 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
 def on_case_disposed(event: CaseDisposed, work: Work) -> None:
     """Delete the copy of a disposed case, and the content of the messages about it."""
     session, about = work.session, Delivery.case_id == event.case_id
-    session.execute(delete(CaseParty).where(CaseParty.case_id == event.case_id))
+    contacts.erase_case(session, work.actor.utility, event.case_id)
     session.execute(
         update(Delivery)
         .where(about, Delivery.state.in_(UNDER_WAY))

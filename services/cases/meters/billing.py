@@ -12,7 +12,7 @@ from services.cases.contract.types.meters import MeterSwapView, meter_key
 from services.cases.domain.deadlines import local_day
 from services.cases.meters import register
 from services.cases.meters.model import MeterFact, MeterJob, MeterSwap
-from services.cases.meters.rules import Fact, Place
+from services.cases.meters.rules import Fact, Place, derive
 from services.cases.model import Case
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -52,6 +52,8 @@ def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = Fals
     if not job.repeats:
         _append(work, row, job.line)
         facts = _facts_of(job.line, local_day(work.now))
+        for old in register.facts_of(work.session, row.utility, _meters(job.line)[:1]).values():
+            facts = [x._replace(place=x.place.narrowed_to(derive(old).place)) for x in facts]
         register.add(work.session, row.utility, facts, row.number or "")
         register.mark_repeats(work.session, row.utility, facts, disputed=False)
         register.refresh(work.session, row.utility, [each.key for each in facts])

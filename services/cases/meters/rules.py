@@ -40,6 +40,15 @@ class Place(NamedTuple):
             return own.shares_house(its) or (is_same_plot and _is_abbreviated(own, its))
         return is_same_plot and self.fnr == other.fnr
 
+    def narrowed_to(self, other: Place) -> Place:
+        """Add the other's flat and section, if it may be the same place."""
+        if not self.may_be(other):
+            return self
+        flat = "" if street_of(self.address).flat else street_of(other.address).flat
+        return self._replace(
+            address=other.address if flat else self.address, snr=self.snr or other.snr
+        )
+
     def completed_by(self, other: Place) -> Place:
         return Place._make(own or its for own, its in zip(self, other, strict=True))
 
@@ -191,7 +200,8 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
             removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,
         )
     if meter.removed_on:
-        return meter if fact.removed_on else stated
+        is_disputed = meter.has_conflict or not is_here
+        return meter._replace(has_conflict=is_disputed) if fact.removed_on else stated
     if not is_here:  # a mistyped number must not remove or move the neighbour's meter
         return meter._replace(has_conflict=True)
     return meter._replace(place=meter.place.completed_by(fact.place), removed_on=fact.removed_on)

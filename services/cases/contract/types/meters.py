@@ -44,6 +44,7 @@ METER_COLUMNS = ColumnSpec(
             "leveringsadresse",
             "installasjonsadresse",
             "maleradresse",
+            "malested",
             "gateadresse",
             "adresse",
             "address",

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
+from services.chassis.norway.postal import postal_lines
 from services.documents.contract.types import Shield, ShieldScope
 from services.documents.journal.generated_text import GeneratedText
 from services.documents.journal.rules import names_file
@@ -31,7 +32,8 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> lis
     """
     case_id, is_other = entry.case_id, Document.id != entry.id
     is_name_secret = entry.filename not in _names(session, case_id, is_other, _shown(scope))
-    is_source = ~is_other | Document.private_party if _identifies_person(entry) else ~is_other
+    of_person = _identifies_person(session, entry)
+    is_source = ~is_other | Document.private_party if of_person else ~is_other
     sources = _generated(session, case_id, is_source).values()
     found = [
         row
@@ -39,14 +41,24 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> lis
         if any(map(text.repeats, sources))
         or (is_name_secret and names_file(text.content, entry.filename))
     ]
-    if _identifies_person(entry):
+    if of_person:
         found += _list(session, case_id, Document.private_party.is_(True), is_other)
     return list(dict.fromkeys(found))
 
 
-def _identifies_person(entry: Document) -> bool:
-    """Return whether the entry is the application of a person, whom their other entries name."""
-    return entry.record == "application" and entry.private_party
+def _identifies_person(session: Session, entry: Document) -> bool:
+    """Return whether the entry gave a person's name or address, which their other entries repeat.
+
+    That is the application, or a reply or correction that has the present name or address.
+    """
+    if entry.record not in ("answer", "internal"):
+        return entry.record == "application" and entry.private_party
+    case = session.get(CaseAccess, entry.case_id)
+    if case is None or not case.private_party:
+        return False
+    details = case.private_party, *postal_lines(case.postal_address or "")[:1]
+    texts = _generated(session, entry.case_id, Document.id == entry.id).values()
+    return any(x in str(text.content["body"]) for text in texts for x in details)
 
 
 def _list(session: Session, case_id: str, *which: ColumnElement[bool]) -> Sequence[Document]:
@@ -86,8 +98,8 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
     ids = [row.id, *(entry.id for entry, _ in shielded)]
     texts = _generated(session, row.case_id, Document.id.in_(ids)) if shielded else {}
     inheriting = Document.private_party & _shielded() & (Document.id != row.id)
-    has_person = any(_identifies_person(entry) for entry, _ in shielded)
-    of_person = _generated(session, row.case_id, inheriting).values() if has_person else ()
+    identifying = {entry for entry, _ in shielded if _identifies_person(session, entry)}
+    of_person = _generated(session, row.case_id, inheriting).values() if identifying else ()
     repeats_person = row in texts and any(map(texts[row].repeats, of_person))
     scopes: tuple[ShieldScope, ...] = ("party", "public")
     for scope in scopes:
@@ -98,7 +110,7 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
         }
         for entry, terms in reaching.items():
             repeats = row in texts and entry in texts and texts[row].repeats(texts[entry])
-            if repeats or ((row.private_party or repeats_person) and _identifies_person(entry)):
+            if repeats or ((row.private_party or repeats_person) and entry in identifying):
                 return Cause(terms, is_repeated=True)
         if row not in texts:
             continue

@@ -1,0 +1,46 @@
+"""A person's new address is shielded where it was first written. See docs/paper-cases.md."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
+from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.parties import TransferCase
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.sent_letters import AcceptSupplement
+from services.cases.contract.operations.staff_cases import CorrectRegistration
+from services.documents.contract.operations import ShieldDocument
+from tests.storage.lives.test_paper_cases import SHIELD
+from tests.storage.lives.town import ORGNRS
+
+ADDRESS = "Gjemtveien 8, 5003 Bergen"
+
+
+def correction(others, case):
+    others.call(CorrectRegistration(case_id=case.case_id, postal_address=ADDRESS, reason="Flyttet"))
+    return "internal"
+
+
+def reply(others, case):
+    on = {"case_id": case.case_id}
+    item = {"code": "correct_field", "target": "owner_address", "text": "Hva er adressen?"}
+    others.call(AssignCase(**on))
+    [asked] = others.call(RequestInformation(**on, missing=[item])).deficiencies[0].items
+    others.receive(SupplementCase, case, answers=[{"item_id": asked.item_id, "value": ADDRESS}])
+    others.call(AcceptSupplement(**on))
+    return "answer"
+
+
+@pytest.mark.parametrize("source", [correction, reply])
+def test_a_firm_never_gets_a_shielded_address(life, source):
+    others = life.others
+    case = others.register("SAN", ago=0)
+    record = source(others, case)
+    [entry] = [x for x in others.entries(case) if x.record == record]
+    others.call(ShieldDocument(document_id=entry.document_id, **SHIELD))
+    others.decide(others.reload(case))
+    others.call(TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+
+    letters = map(life.town.read, others.entries(case, "b"))
+    assert "Gjemtveien" not in str([life.call("b", GetCase(case_id=case.case_id)), *letters])

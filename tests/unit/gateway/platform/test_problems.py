@@ -202,7 +202,7 @@ def test_wrong_login_error_points_to_password_reset() -> None:
 
 
 @pytest.mark.parametrize(
-    ("reason", "words"), [("no_work", "closed instead of accepted"), ("status", "has changed")]
+    ("reason", "words"), [("no_work", "closed instead of accepted"), ("status", "current status")]
 )
 def test_an_unavailable_action_names_its_cause(reason, words):
     assert words in problem_of(ActionNotOpen(reason=reason), "en", "").title

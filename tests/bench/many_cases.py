@@ -50,8 +50,6 @@ MESSAGE_TEXTS = (
 )
 EMPTY: dict[type, Any] = {dict: {}, list: [], int: 0, str: "", bool: False}
 """Default values, by Python type, for NOT NULL columns that the generator omits."""
-LISTS: dict[str, type] = {"document_ids": list, "formers": list, "earlier_decisions": list}
-"""JSON columns that hold a list."""
 
 
 @dataclass(frozen=True)
@@ -121,7 +119,9 @@ def _copy(cursor: Any, table: str, columns: Sequence[Any], rows: list[dict[str, 
 def _said(row: dict[str, Any], column: Any) -> Any:
     if column.name in row or column.nullable:
         return row.get(column.name)
-    return EMPTY[LISTS.get(column.name) or _python(column)]
+    if column.default is not None and column.default.is_callable:
+        return column.default.arg(None)
+    return EMPTY[_python(column)]
 
 
 def _python(column: Any) -> type:
@@ -164,6 +164,7 @@ def _message(case: dict[str, Any]) -> dict[str, Any]:
         "case_id": case["id"],
         "number": 1,
         "kind": "notice",
+        "document_ids": [],
         "side": "firm",
         "text": Random(case["id"]).choice(MESSAGE_TEXTS),
         "by_id": case["contact_id"],

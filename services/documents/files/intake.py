@@ -23,7 +23,11 @@ from services.documents.contract.surveys import SurveyCase
 from services.documents.contract.types import Entry, JournalType, UploadView
 from services.documents.files.rules import filenames
 from services.documents.files.store import uploads
-from services.documents.journal.letter_shielding import shield_new
+from services.documents.journal.letter_shielding import (
+    publish_withheld,
+    shield_new,
+    shield_revealing,
+)
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.model import Document, Upload
 from services.documents.store import cases, documents, posting
@@ -157,7 +161,11 @@ def quarantine(
     upload.document_id = row.id
     document = LockedDocument(work, row)
     document.upload(entry.shield if entry else None)
-    if row.private_party and document.shielding is None:
+    if not row.private_party:
+        return document
+    if entry and entry.shield:
+        shield_revealing(work, row, entry.shield)
+        publish_withheld(work, row.case_id)
+    else:
         shield_new(work, row.case_id, [row.id])
-        return LockedDocument.lock(work, row)
-    return document
+    return LockedDocument.lock(work, row)

@@ -87,8 +87,12 @@ class CaseAccess(Base):
 
     def may_reveal_person(self, correspondent: str) -> bool:
         """Return whether an entry is to be shielded with the person's application."""
+        return self.is_persons or self.shares_name(correspondent)
+
+    def shares_name(self, correspondent: str) -> bool:
+        """Return whether a sender or recipient has a part of the person's name."""
         names = {word for word in plain_words(self.private_party or "") if len(word) > 1}
-        return self.is_persons or not names.isdisjoint(plain_words(correspondent))
+        return not names.isdisjoint(plain_words(correspondent))
 
     @property
     def journal_title(self) -> str:

@@ -1,4 +1,4 @@
-"""A person's new address is shielded where it was first written. See docs/paper-cases.md."""
+"""A person's address is shielded where it was first written. See docs/paper-cases.md."""
 
 from __future__ import annotations
 
@@ -11,7 +11,10 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.operations.staff_cases import CorrectRegistration
 from services.documents.contract.operations import ShieldDocument
+from services.documents.inspector.inspect_files import inspect_next_file
+from tests.storage.lives.other_cases import TO
 from tests.storage.lives.test_paper_cases import SHIELD
+from tests.storage.lives.test_paper_parties import add_document
 from tests.storage.lives.town import ORGNRS
 
 ADDRESS = "Gjemtveien 8, 5003 Bergen"
@@ -44,3 +47,22 @@ def test_a_firm_never_gets_a_shielded_address(life, source):
 
     letters = map(life.town.read, others.entries(case, "b"))
     assert "Gjemtveien" not in str([life.call("b", GetCase(case_id=case.case_id)), *letters])
+
+
+@pytest.mark.parametrize("on_upload", [False, True])
+@pytest.mark.parametrize(("sender", "is_secret"), [("", True), ("Nils Nabo", False)])
+def test_shielding_a_persons_scanned_letter_shields_the_person(life, sender, is_secret, on_upload):
+    others = life.others
+    case = others.register("SAN", ago=0)
+    terms = {name: value for name, value in SHIELD.items() if name != "sure"}
+    scan = add_document(life, case, sender, "I", shield=terms if on_upload else None)
+    life.town.portal.work(inspect_next_file)
+    life.town.settle()
+    if not on_upload:
+        others.call(ShieldDocument(document_id=scan, **SHIELD))
+    others.decide(others.reload(case))
+    others.call(TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+
+    letters = map(life.town.read, others.entries(case, "b"))
+    shown = str([life.call("b", GetCase(case_id=case.case_id)), *letters])
+    assert (TO["name"] not in shown) == is_secret

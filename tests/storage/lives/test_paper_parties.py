@@ -32,10 +32,10 @@ from tests.support.inputs.pdf import pdf_tall_report
 PLOT = {"properties.0.address": "164/987"}
 
 
-def add_document(life, case, correspondent, journal_type="U"):
+def add_document(life, case, correspondent, journal_type="U", **more):
     """Add a document as staff, and return its id before it is inspected."""
     pdf = pdf_tall_report(1)
-    entry = {"journal_type": journal_type, "title": "Kopi", "correspondent": correspondent}
+    entry = {"journal_type": journal_type, "title": "Kopi", "correspondent": correspondent} | more
     start = StartUpload(
         case_id=case.case_id, filename="kopi.pdf", size=len(pdf), kind="ANNET", entry=entry
     )

@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from services.chassis.norway.postal import postal_lines
+from services.documents.catalogue.kinds import ANY_KIND
 from services.documents.contract.types import Shield, ShieldScope
 from services.documents.journal.generated_text import GeneratedText
 from services.documents.journal.rules import names_file
@@ -49,8 +50,13 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> lis
 def _identifies_person(session: Session, entry: Document) -> bool:
     """Return whether the entry gave a person's name or address, which their other entries repeat.
 
-    That is the application, or a reply or correction that has the present name or address.
+    That is the application, a reply or correction that has the present name or address, or a scan
+    of the person's letter, whose text is unknown.
     """
+    is_scan = entry.upload_id and entry.journal_type == "I" and entry.kind == ANY_KIND
+    if is_scan and entry.private_party:
+        sender = entry.correspondent
+        return not sender or session.get_one(CaseAccess, entry.case_id).shares_name(sender)
     if entry.record not in ("answer", "internal"):
         return entry.record == "application" and entry.private_party
     case = session.get(CaseAccess, entry.case_id)

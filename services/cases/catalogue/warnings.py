@@ -23,6 +23,7 @@ class WarningRules:
 
     planned_dates: list[str]
     old_meter_not_removed: dict[str, list[str]]
+    old_meter_returned: dict[str, list[str]]
 
 
 @lru_cache(maxsize=1)
@@ -61,5 +62,13 @@ def flats_in_house(case_type: CaseType, form: Values) -> list[AnswerWarning]:
 
 def removes_old_meter(shown: Values) -> bool:
     """Return whether the form reports its old meter as taken out of use."""
-    exceptions = warning_rules().old_meter_not_removed
-    return not any(shown.get(name) in values for name, values in exceptions.items())
+    return not _has_any(shown, warning_rules().old_meter_not_removed)
+
+
+def returns_old_meter(shown: Values) -> bool:
+    """Return whether the form hands its old meter in, which may follow an earlier removal."""
+    return _has_any(shown, warning_rules().old_meter_returned)
+
+
+def _has_any(shown: Values, answers: dict[str, list[str]]) -> bool:
+    return any(shown.get(name) in values for name, values in answers.items())

@@ -6,4 +6,8 @@ planned_dates: [planned_start, planned_end, takeover_date, temporary_until, unti
 
 # Answers with which `old_meter_number` names a meter that this case does not take out of use.
 old_meter_not_removed:
-  meter_work: [move, hand_in]
+  meter_work: [move]
+
+# Answers with which it names a meter that an earlier case may have removed.
+old_meter_returned:
+  meter_work: [hand_in]

@@ -91,11 +91,15 @@ def _find_billed(session: Session, row: Case, line: MeterSwapView) -> str:
 
 
 def _repeats(line: MeterSwapView, other: MeterSwapView) -> bool:
-    """Return whether both meters are the same, or one is, on the same plot at about that time."""
+    """Return whether both meters are the same, or one is, on the same plot at about that time.
+
+    A removal or return without a new meter repeats another removal there at any time.
+    """
     same = [
         bool(own) and own == its for own, its in zip(_meters(line), _meters(other), strict=True)
     ]
-    is_near = abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
+    only_removes = not (line.new_number and other.new_number)
+    is_near = only_removes or abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
     return all(same) or (any(same) and is_near and line.property.plot == other.property.plot)
 
 

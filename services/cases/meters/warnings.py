@@ -10,6 +10,7 @@ from services.cases.catalogue.warnings import (
     NEW_METER,
     OLD_METER,
     removes_old_meter,
+    returns_old_meter,
     warning,
 )
 from services.cases.contract.types.forms import AnswerWarning, WarningCode
@@ -51,7 +52,7 @@ def _against_cases(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
     """Question numbers that an earlier case reported. Removing a fitted meter is normal."""
     session = case.work.session
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
-    if old and removes_old_meter(shown):
+    if old and removes_old_meter(shown) and not returns_old_meter(shown):
         report = reports.find_last_report(session, case.row, old)
         if report and not report.fitted:
             yield _already_reported(case, OLD_METER, old, report)

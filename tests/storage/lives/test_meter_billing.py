@@ -426,3 +426,18 @@ def test_a_row_from_before_a_job_does_not_repeat_it(life):
     life.others.call(ReportMeterWork(case_id=case.case_id, **numbers, sure=True))
 
     assert life.call("staff", ListMeters(conflicts=True)).items == []
+
+
+@pytest.mark.parametrize("swapped_ago", [None, 10, 90])
+def test_a_returned_meter_is_billed_unless_another_job_removed_it(life, swapped_ago):
+    load(life, ROW)
+    if swapped_ago:
+        accept(life, on_paper(life, ago=swapped_ago))
+    accept(life, case := on_paper(life, new=None, meter_work="hand_in"))
+    life.others.call(CloseCase(case_id=case.case_id, sure=True))
+    job = ReportMeterWork(case_id=case.case_id, done_on=days(-1), old_meter_reading=600)
+    life.others.call(job)
+
+    lines = [(x.old_number, x.old_reading, x.new_number) for x in billed(life, case)]
+    expected = ([], {case.number: []}, "1001") if swapped_ago else ([("1000", 600, "")], {}, None)
+    assert (lines, waiting(life), look_up(life)) == expected

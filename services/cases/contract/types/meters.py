@@ -96,6 +96,7 @@ METER_COLUMNS = ColumnSpec(
             "nedtatt",
             "nedtaksdato",
             "utgattdato",
+            "utgatt",
             "demontertdato",
             "demontert",
             "fjernetdato",

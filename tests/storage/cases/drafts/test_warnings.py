@@ -48,7 +48,7 @@ def test_last_times_new_meter_may_be_removed_once(driver: Driver) -> None:
     assert codes(driver, swap("111", "555")) == {}, "refitted since its removal"
 
 
-def test_moving_or_handing_in_a_meter_is_not_a_removal(driver: Driver) -> None:
+def test_a_meter_may_be_moved_before_its_removal_and_handed_in_after_it(driver: Driver) -> None:
     driver.submitted("VMAL", **swap("111", meter_work="move"))
     assert codes(driver, swap("111", "222")) == {}
     driver.submitted("VMAL", **swap("111", "222"))

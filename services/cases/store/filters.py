@@ -136,7 +136,7 @@ def conditions(shape: Shape) -> tuple[ColumnElement[bool], ...]:
     if shape.by_firm:
         filters.append(_of_firm(by_orgnr=shape.by_orgnr))
     if shape.turn_of is not None:
-        filters.append(_my_turn(shape.turn_of))
+        filters.append(or_(false(), *turns(shape.turn_of)))
     return (*filters, *_job_conditions(shape))
 
 
@@ -186,16 +186,15 @@ def to_watch(user_id: Value) -> ColumnElement[bool]:
     )
 
 
-def _my_turn(roles: frozenset[str]) -> ColumnElement[bool]:
-    by_role = {
-        "caseworker": to_handle(ME) | to_watch(ME),
-        "approver": and_(
-            Case.waiting_on == "utility",
-            Case.status == "awaiting_approval",
-            or_(PROPOSER.is_distinct_from(ME), DECIDED_ALONE),
-        ),
-    }
-    return or_(false(), *(condition for role, condition in by_role.items() if role in roles))
+def turns(roles: frozenset[str]) -> list[ColumnElement[bool]]:
+    """Return the conditions, which no case meets two of, under which a case waits for the actor."""
+    to_approve = and_(
+        Case.waiting_on == "utility",
+        Case.status == "awaiting_approval",
+        or_(PROPOSER.is_distinct_from(ME), DECIDED_ALONE),
+    )
+    by_role = {"caseworker": [to_handle(ME), to_watch(ME)], "approver": [to_approve]}
+    return [each for role, own in by_role.items() if role in roles for each in own]
 
 
 def _firm_values(work: Work, firm: str) -> dict[str, Any]:

@@ -24,6 +24,7 @@ from sqlalchemy import (
     true,
     type_coerce,
     union,
+    union_all,
 )
 from sqlalchemy.dialects.postgresql import JSONB, distinct_on
 from sqlalchemy.orm import Session, aliased
@@ -218,7 +219,15 @@ def _count_union(*parts: Select[str]) -> Select[int]:
 
 @lru_cache(maxsize=filters.MAX_SHAPES)
 def _listed(shape: filters.Shape, sort: str, *, continued: bool) -> Select[Any, Any]:
-    return _first(select(Case.id).where(*_conditions(shape, sort, continued=continued)), sort)
+    """Select a page. No index serves alternatives in order, so each gets a page of its own."""
+    turns = filters.turns(shape.turn_of or frozenset())
+    others = shape._replace(turn_of=None) if turns else shape
+    cases = select(Case.id).where(*_conditions(others, sort, continued=continued))
+    if not turns:
+        return _first(cases, sort)
+    hits = union_all(*(_first(cases.where(each), sort) for each in turns)).subquery()
+    in_order = select(hits).order_by(*sorting.order(sort, hits.c.sort_key, hits.c.id))
+    return in_order.limit(bindparam("limit"))
 
 
 def _conditions(shape: filters.Shape, sort: str, *, continued: bool) -> Conditions:

@@ -31,6 +31,7 @@ from gateway.features.manual.printing import Printer
 from gateway.features.practice.fill import PracticeFilling
 from gateway.platform.addresses.kartverket import Kartverket
 from gateway.platform.api.description import describe
+from gateway.platform.limits.admission import ReleaseAdmission
 from gateway.platform.limits.caller_rates import CallerRates
 from gateway.platform.limits.shared_rates import SharedRates
 from gateway.platform.live.streams import Streams
@@ -144,7 +145,8 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
     app.router.middleware_stack = SegmentDispatcher(app.router)
     for failure in FAILURES:
         app.add_exception_handler(failure, error_response)
-    app.add_middleware(HeadOfGet)  # the middleware added last is the outermost
+    app.add_middleware(ReleaseAdmission)  # the middleware added last is the outermost
+    app.add_middleware(HeadOfGet)
     app.add_middleware(BodyLimit)
     app.add_middleware(Hosts, settings=settings)
     app.add_middleware(DelayRefusals)

@@ -9,6 +9,7 @@ from typing import TypeVar, cast
 from starlette.requests import Request
 
 from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.limits.admission import Admission
 from gateway.platform.limits.caller_rates import CallerRates
 from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import Services
@@ -31,6 +32,7 @@ class Gateway:
     objects: ObjectStore
     addresses: Kartverket
     rates: CallerRates
+    admission: Admission = field(default_factory=Admission)
     draining: asyncio.Event = field(default_factory=asyncio.Event)
     _parts: dict[type, object] = field(default_factory=dict, init=False)
 

@@ -38,7 +38,8 @@ class PlainHttp:
         """Open an event stream on a new connection and return its status."""
         await self.close()
         self._reader, self._writer = await asyncio.open_connection("127.0.0.1", self._port)
-        self._writer.write(f"GET {path} HTTP/1.1\r\n{self._head}\r\n".encode())
+        head = f"{self._head}Accept: text/event-stream\r\n"
+        self._writer.write(f"GET {path} HTTP/1.1\r\n{head}\r\n".encode())
         return int((await self._reader.readuntil(b"\r\n\r\n")).split(b" ", 2)[1])
 
     async def read_for(self, seconds: float) -> bytes:

@@ -14,7 +14,6 @@ from pika.adapters.asyncio_connection import AsyncioConnection
 from pika.channel import Channel
 from pydantic import BaseModel, ConfigDict
 
-from gateway.platform.limits.admission import Admission
 from gateway.platform.rpc.batching import Batcher
 from gateway.platform.rpc.concurrency import ConcurrencyLimiter
 from gateway.platform.rpc.connection import (
@@ -76,7 +75,6 @@ class Services:
         self._connecting: asyncio.Task[None] | None = None
         self._watchdog = Watchdog(self._canary)
         self.presence = Presence(self._canary)
-        self.admission = Admission()
 
     async def start(self) -> None:
         """Start connecting in the background, and wait up to 3 s for the first connection."""
@@ -147,8 +145,7 @@ class Services:
                 headers["traceparent"] = traceparent
             # A reply that contains a secret cannot be replayed.
             batcher = self._batcher_without_retry if request.secret_reply else self._batcher
-            with self.admission.call():
-                body = await batcher.send(request, headers)
+            body = await batcher.send(request, headers)
             answer = _answer_type(request.reply_type()).model_validate_json(body)
             if answer.error is not None:
                 span.refused(answer.error["code"], answer.error["kind"])

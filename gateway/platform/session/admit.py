@@ -6,12 +6,14 @@ from random import randint
 
 from starlette.requests import ClientDisconnect, Request
 
+from gateway.platform.limits.admission import RELEASE
 from gateway.platform.manifests import is_urgent
 from gateway.platform.refusals import Overloaded
 from gateway.platform.session.csrf import SAFE_METHODS
 from gateway.platform.session.recognise import UNATTENDED
 from gateway.platform.state import gateway_of
 
+EVENT_STREAM = "text/event-stream"
 RETRY_SECONDS = (3, 8)
 """The range of `Retry-After`, so that refused clients do not all return at once."""
 
@@ -21,13 +23,20 @@ async def admit(request: Request) -> None:
 
     Raises Overloaded, or ClientDisconnect if the client has left meanwhile.
     """
-    admission, background = gateway_of(request).services.admission, UNATTENDED in request.headers
-    is_submission = request.method not in SAFE_METHODS and not background
-    if is_submission or admission.try_admit() or is_urgent(request.scope["path"]):
+    admission, is_read = gateway_of(request).admission, request.method in SAFE_METHODS
+    background = UNATTENDED in request.headers or request.headers.get("accept") == EVENT_STREAM
+    if not (is_read or background) or is_urgent(request.scope["path"]):
         return
-    if not await admission.wait(background=background):
+    release = admission.try_admit()
+    must_wait = release is None
+    if must_wait and is_read:
+        await request.body()  # or the check for a disconnection would consume its empty body
+    release = release or admission.try_admit() or await admission.wait(background=background)
+    if release is None:
         raise Overloaded(retry_after=randint(*RETRY_SECONDS))  # noqa: S311 - not a secret
-    if request.method in SAFE_METHODS:
-        await request.body()  # or the next line would consume its empty body
-        if await request.is_disconnected():
-            raise ClientDisconnect
+    if not is_read:
+        release()
+        return
+    request.scope[RELEASE] = release
+    if must_wait and await request.is_disconnected():
+        raise ClientDisconnect

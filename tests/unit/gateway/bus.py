@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from gateway.platform.limits.admission import Admission
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.settings import Portal
 from services.chassis import clock
@@ -37,7 +36,6 @@ class Bus:
 
     def __init__(self) -> None:
         self.asked: list[Asked] = []
-        self.admission = Admission()
         self._answers: dict[type, Any] = {CheckSession: self._check, CheckApiKey: self._check_key}
         self._answers |= page_replies(self._reply)
         self.answer(RecordExport, Nothing())

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-from contextlib import ExitStack
 
 import pytest
 
 from gateway.platform.limits import admission
-from gateway.platform.limits.admission import MIN_CALLS, Admission
+from gateway.platform.limits.admission import MIN_READS, Admission
 from services.cases.contract.operations.overview import MarkCaseSeen
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
@@ -22,59 +21,57 @@ pytestmark = pytest.mark.anyio
 
 @pytest.fixture(autouse=True)
 def _no_deadlines(monkeypatch):
-    """Let no call stop counting, and no request give up, because the machine is slow."""
+    """Let no read stop counting, and no request give up, because the machine is slow."""
     monkeypatch.setattr(admission, "SLOW_SECONDS", 600)
     monkeypatch.setattr(admission, "MAX_WAIT_SECONDS", 600)
 
 
-def start_calls(gate, count=MIN_CALLS):
-    calls = [ExitStack() for _ in range(count)]
-    for each in calls:
-        each.enter_context(gate.call())
-    return calls
+def start_reads(gate, count=MIN_READS):
+    """Return the functions that end the reads, and None for each that was not admitted."""
+    return [gate.try_admit() for _ in range(count)]
 
 
 @pytest.fixture
-async def overloaded(bus, monkeypatch):
+async def overloaded(app, bus, monkeypatch):
     monkeypatch.setattr(admission, "MAX_WAIT_SECONDS", 0.01)
     bus.open_session("kari", KARI)
-    calls = start_calls(bus.admission)
+    reads = start_reads(app.state.gateway.admission)
     yield
-    for each in calls:
-        each.close()
+    for end in reads:
+        end()
 
 
 async def test_a_page_is_admitted_before_a_background_request_that_came_first():
     gate = Admission()
-    calls = start_calls(gate)
+    reads = start_reads(gate)
     assert not gate.try_admit()
     waiting = [asyncio.create_task(gate.wait(background=each)) for each in (True, False)]
     await asyncio.sleep(0)
 
-    calls[0].close()
+    reads[0]()
     done, _ = await asyncio.wait(waiting, return_when=asyncio.FIRST_COMPLETED)
-    assert waiting[1] in done
-    assert await asyncio.gather(*waiting) == [True, True]
+    assert done == {waiting[1]}
+    reads[1]()
+    assert all(await asyncio.gather(*waiting))
 
 
 async def test_more_is_admitted_while_the_services_reply_faster(monkeypatch):
     gate, now = Admission(), clock.monotonic()
     monkeypatch.setattr(clock, "monotonic", lambda: now)
-    for each in start_calls(gate, 1000):
-        each.close()
-    calls = start_calls(gate, 2 * MIN_CALLS)
-    assert gate.try_admit()
+    for _ in range(1000):
+        gate.try_admit()()
+    assert all(start_reads(gate, 2 * MIN_READS))
 
     now += 10
-    assert (len(calls), gate.try_admit()) == (2 * MIN_CALLS, False)
+    assert not gate.try_admit()
 
 
-async def test_calls_to_a_hung_service_stop_blocking_others(monkeypatch):
+async def test_reads_from_a_hung_service_stop_blocking_others(monkeypatch):
     monkeypatch.setattr(admission, "SLOW_SECONDS", 0.01)
     gate = Admission()
-    calls = start_calls(gate)
+    start_reads(gate)
 
-    assert (len(calls), gate.try_admit()) == (MIN_CALLS, False)
+    assert not gate.try_admit()
     assert await gate.wait(background=False)
 
 
@@ -107,13 +104,24 @@ async def test_submissions_and_emergencies_are_never_refused(client, staff_clien
 async def test_a_request_whose_client_has_left_is_dropped(app, bus, has_left):
     bus.open_session("kari", KARI)
     bus.answer(ListCases, CasePage(items=[]))
-    calls, received = start_calls(bus.admission), asyncio.Queue()
+    reads, received = start_reads(app.state.gateway.admission), asyncio.Queue()
     for kind in ("http.request", "http.disconnect")[: 1 + has_left]:
         received.put_nowait({"type": kind})
     headers = [(b"host", b"localhost:8000"), (b"cookie", b"__Host-session=kari")]
     scope = {"type": "http", "method": "GET", "scheme": "http", "path": "/api/v1/cases"}
     scope |= {"query_string": b"", "headers": headers, "client": ("127.0.0.1", 1)}
-    asyncio.get_running_loop().call_soon(calls[0].close)
+    asyncio.get_running_loop().call_later(0.05, reads[0])
 
     await app(scope, received.get, asyncio.Queue().put)
     assert len(bus.of(ListCases)) == (0 if has_left else 1)
+
+
+async def test_a_read_counts_until_its_response_begins(app, client, bus):
+    bus.open_session("kari", KARI)
+    gate, had_room = app.state.gateway.admission, []
+    bus.answer(ListCases, lambda _: had_room.append(gate.try_admit()) or CasePage(items=[]))
+    start_reads(gate, MIN_READS - 1)
+
+    assert (await client.get("/api/v1/cases", headers=by_cookie("kari"))).is_success
+    assert had_room == [None]
+    assert gate.try_admit()

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from datetime import date, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import select, type_coerce
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session
 
 from services.cases.case import changes
@@ -66,6 +68,17 @@ def _reverse(work: Work, row: Case, line: MeterSwapView) -> None:
     facts = _facts_of(line, local_day(work.now))
     register.mark_repeats(work.session, row.utility, facts, disputed=True)
     register.refresh(work.session, row.utility, keys)
+
+
+def reversed_facts(work: Work) -> dict[str, list[Fact]]:
+    """Return what the utility's reversed lines said of each meter."""
+    is_reversal = type_coerce(MeterSwap.line, JSONB)["reverses"].astext.is_not(None)
+    lines = select(MeterSwap.line).where(MeterSwap.utility == work.actor.utility, is_reversal)
+    facts = defaultdict[str, list[Fact]](list)
+    for line in work.session.scalars(lines):
+        for fact in _facts_of(line, local_day(work.now)):
+            facts[fact.key].append(fact)
+    return facts
 
 
 def _release_repeats(work: Work, row: Case, withdrawn: MeterSwapView) -> None:

@@ -8,9 +8,9 @@ from datetime import date
 from itertools import combinations
 
 from services.cases.contract.types.meters import ImportedMeters, MeterOutcome, RefusedMeter
-from services.cases.meters import register
+from services.cases.meters import billing, register
 from services.cases.meters.rows import RowReader
-from services.cases.meters.rules import Fact, Meter, derive, why_ignored
+from services.cases.meters.rules import Fact, Meter, derive, repeats_reversed, why_ignored
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -35,6 +35,11 @@ class Import:
                 self._list("refused", line, cells.get("number", ""), problem.errors[0])
         register.lock(work.session, work.actor.utility)
         known = register.facts_of(work.session, work.actor.utility, by_key)
+        undone = billing.reversed_facts(work) if reader.kind == "imported" else {}
+        for key in undone.keys() & by_key.keys():
+            for line, fact in by_key[key].items():
+                if any(repeats_reversed(fact, each, known.get(key, [])) for each in undone[key]):
+                    by_key[key][line] = fact._replace(kind="disputed")
         for key, lines in by_key.items():
             if len(lines) == 1 or not self._refuses_conflict(lines):
                 self._add(known.get(key, []), lines)
@@ -65,7 +70,7 @@ class Import:
         rows = list(dict.fromkeys([*(fact for _, fact in earlier), last]))
         if earlier:
             self.counts["earlier"] += len(earlier)
-        if not (known or earlier or last.removed_on):  # the usual row of a first import
+        if not (known or earlier or last.removed_on or last.is_disputed):  # as most rows are
             self.counts["new"] += 1
             self.facts.append(last)
             return

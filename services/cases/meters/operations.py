@@ -75,7 +75,7 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
 
 
 def correct_meter(request: CorrectMeter, work: Work) -> MeterHistory:
-    reader = replace(_reader(work, ","), kind="corrected")
+    reader = replace(_reader(work, "," if "," in request.reading else ""), kind="corrected")
     batch = Import(work, reader, {1: request.model_dump()})
     for row in (*batch.outcome.refused, *batch.outcome.ignored):
         whole = {"field": "gnr"} if row.problems[0].field not in type(request).model_fields else {}

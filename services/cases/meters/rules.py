@@ -193,10 +193,11 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
         is_removal = fact.removed_on and not meter.removed_on
         is_disputed = (meter.has_conflict or (is_read_since and not fact.removed_on)) and is_here
         is_disputed = is_disputed and not fact.is_correction and not is_removal
+        place = fact.place if fact.is_correction else fact.place.narrowed_to(meter.place)
         return stated._replace(
             number=max(fact.number, meter.number, key=len),  # a spreadsheet drops leading zeros
             has_conflict=stated.has_conflict or bool(is_disputed),
-            place=fact.place.completed_by(meter.place) if is_here else fact.place,
+            place=place.completed_by(meter.place) if is_here else fact.place,
             removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,
         )
     if meter.removed_on:
@@ -228,6 +229,16 @@ def _last_reading(
     if undated and undated[-1][0] >= read_on and undated[-1][1] > reading:
         return undated[-1][1], None
     return reading, read_on
+
+
+def repeats_reversed(row: Fact, undone: Fact, known: Sequence[Fact]) -> bool:
+    """Return whether a row says what a reversed job did, and nothing has settled it since."""
+    is_older = bool(row.day and undone.day and row.day < undone.day)
+    is_same = row.removed_on == undone.removed_on and undone.place.may_be(row.place)
+    is_settled = any(
+        x.is_correction or (x.kind == undone.kind and x.place.may_be(undone.place)) for x in known
+    )
+    return is_same and not is_older and not is_settled
 
 
 def why_ignored(row: Fact, meter: Meter) -> tuple[str, str] | None:

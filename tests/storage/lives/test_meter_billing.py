@@ -441,3 +441,20 @@ def test_a_returned_meter_is_billed_unless_another_job_removed_it(life, swapped_
     lines = [(x.old_number, x.old_reading, x.new_number) for x in billed(life, case)]
     expected = ([], {case.number: []}, "1001") if swapped_ago else ([("1000", 600, "")], {}, None)
     assert (lines, waiting(life), look_up(life)) == expected
+
+
+@pytest.mark.parametrize("is_accepted_again", [False, True])
+def test_a_row_that_repeats_an_undone_job_is_a_conflict_also_if_it_comes_later(
+    life, is_accepted_again
+):
+    load(life, ROW)
+    accept(life, case := on_paper(life))
+    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
+    if is_accepted_again:
+        accept(life, case)
+    day = str(days(-5))
+    removed = ROW | {"reading": "600", "read_on": day, "removed_on": day}
+    load(life, removed, ROW | {"number": "1001", "reading": "0", "read_on": day})
+
+    listed = {x.number for x in life.call("staff", ListMeters(conflicts=True)).items}
+    assert listed == (set() if is_accepted_again else {"1000", "1001"})

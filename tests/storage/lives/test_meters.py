@@ -10,7 +10,12 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm
 from services.cases.contract.operations.endings import CloseCase
 from services.cases.contract.operations.feed import ReadFeed
-from services.cases.contract.operations.meters import ImportMeters, LookUpMeter
+from services.cases.contract.operations.meters import (
+    CorrectMeter,
+    ImportMeters,
+    ListMeters,
+    LookUpMeter,
+)
 from services.chassis import clock
 from tests.storage.lives.other_cases import PLACE
 
@@ -140,3 +145,17 @@ def test_a_swap_that_is_closed_without_acceptance_is_not_on_the_property_page(li
 def test_a_swap_from_before_the_old_meters_last_reading_is_questioned(life, day, codes):
     load(life, ROW)
     assert doubts(life, "1000", 510, fitted_on=f"2025-12-{day}") == codes
+
+
+def test_a_file_without_flats_removes_none(life):
+    load(life, ROW | {"flat": "H0101"})
+    load(life, ROW | {"reading": "600", "read_on": "01.06.2026"})
+
+    [meter] = life.call("staff", ListMeters(q="1000")).items
+    assert (meter.reading, "H0101" in meter.model_dump_json()) == (600, True)
+
+
+def test_a_correction_asks_whether_a_point_separates_thousands(life):
+    with pytest.raises(RemoteRefusal) as refusal:
+        life.call("staff", CorrectMeter(**ROW | {"reading": "992.125"}))
+    assert [each.code for each in refusal.value.errors] == ["number_ambiguous"]

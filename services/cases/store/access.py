@@ -34,7 +34,11 @@ Value = str | BindParameter[str]
 """A literal string, or a bind parameter of a cached statement."""
 UTILITY, FIRM_ID, ME = (bindparam(name, type_=Text) for name in ("utility", "firm_id", "me"))
 """The actor in a cached statement; `parameters` gives their values."""
-HAS_WITHHELD_ANSWERS = (type_coerce(Case.withheld, JSONB)["answers"].astext != "{}").is_(True)
+_WITHHELD = type_coerce(Case.withheld, JSONB)
+HAS_WITHHELD_ANSWERS = (
+    (_WITHHELD["answers"].astext != "{}") | (_WITHHELD["client"].astext == "true")
+).is_(True)
+"""The client counts too, since a person is the client also where the form does not ask for one."""
 
 
 def parameters(actor: Actor) -> dict[str, Any]:

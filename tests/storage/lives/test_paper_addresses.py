@@ -7,7 +7,7 @@ import pytest
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
-from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.operations.staff_cases import CorrectRegistration
 from services.documents.contract.operations import ShieldDocument
@@ -66,3 +66,15 @@ def test_shielding_a_persons_scanned_letter_shields_the_person(life, sender, is_
     letters = map(life.town.read, others.entries(case, "b"))
     shown = str([life.call("b", GetCase(case_id=case.case_id)), *letters])
     assert (TO["name"] not in shown) == is_secret
+
+
+@pytest.mark.parametrize("code", ["SAN", "PASL-FETT"])
+def test_a_firm_cannot_search_for_a_shielded_person(life, code):
+    others = life.others
+    case = others.register(code)
+    [entry] = [x for x in others.entries(case) if x.record == "application"]
+    others.call(ShieldDocument(document_id=entry.document_id, **SHIELD))
+    others.call(TransferCase(case_id=case.case_id, orgnr=ORGNRS["b"], reason="Valgt av eier"))
+
+    found = [len(life.call("b", ListCases(q=q)).items) for q in (TO["name"], case.number)]
+    assert found == [0, 1]

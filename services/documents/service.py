@@ -10,6 +10,7 @@ from services.cases.contract.events.completion import (
     DocumentationDelivered,
     DocumentationReminded,
     DocumentationReturned,
+    ItemChecked,
     ItemDelivered,
     NoticeAccepted,
 )
@@ -169,6 +170,7 @@ class DocumentsService:
         DocumentationDelivered,
         DocumentationReminded,
         DutyReminded,
+        ItemChecked,
         LapseWarned,
         LetterReminded,
         RegistrationCorrected,

@@ -7,6 +7,7 @@ import pytest
 
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.appeals import AppealDecision, PrepareAppeal
+from services.cases.contract.operations.completion import CheckItem, GetChecklist
 from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.endings import CloseCase, ExtendCase
@@ -177,3 +178,30 @@ def test_the_person_is_posted_the_copy_that_the_letter_to_the_appeal_body_promis
     [copy] = others.unposted()
     assert copy.letter == "appeal"
     assert windows(life, [copy])[0][0] == TO["name"]
+
+
+def test_a_new_appeal_period_waits_for_the_corrected_letter(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    originals = [x.document_id for x in others.unposted()]
+    others.wait(1)
+    life.town.secrets.pop("approver", None)
+    terms = {"text": "Vurdert på nytt", "reason": "Skrivefeil", "appeal_anew": True}
+    others.call(CorrectDecision(case_id=case.case_id, **terms), "approver")
+
+    others.call(RecordPosting(document_ids=originals, sent_on=days(0)))
+    assert others.reload(case).awaits_notice
+    others.post()
+    assert not others.reload(case).awaits_notice
+
+
+def test_an_item_that_is_returned_during_the_work_is_a_letter(life):
+    others = life.others
+    case = others.decide(others.register("SAN"))
+    others.post()
+    item = life.call("staff", GetChecklist(case_id=case.case_id)).items[0]
+    others.call(CheckItem(case_id=case.case_id, item=item.item, approved=False, reason="Uskarpt"))
+
+    [text] = map(life.town.read, others.unposted())
+    assert "Uskarpt" in text
+    assert item.label["nb"] in text

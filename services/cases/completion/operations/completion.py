@@ -208,8 +208,10 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
         _check(case, item, approved=request.approved, reason=request.reason)
     case.apply("check_item", facts={"label": item.label, "reason": request.reason})
     case.update_waiting_on()
+    is_letter = at_once and case.row.applicant.is_person
     case.emit(
         ItemChecked,
+        record=records.of_step(case.last_step, subject="return_item") if is_letter else None,
         item=item.item,
         label=item.label,
         approved=request.approved,

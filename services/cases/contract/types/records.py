@@ -54,6 +54,7 @@ RecordSubject = Literal[
     "waive_items",
     "withdraw_letter",
     "deliver_completion",
+    "return_item",
     "return_documentation",
     "approve_documentation",
     "answer_duty",

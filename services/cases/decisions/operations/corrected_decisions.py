@@ -45,7 +45,8 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
         }
     )
     ensure_is_correction(before, after)
-    case.apply("correct_decision", facts={"reason": request.reason})
+    anew = {"appeal_anew": True} if request.appeal_anew else {}
+    case.apply("correct_decision", facts={"reason": request.reason, **anew})
     case.row.decision = after
     if request.appeal_anew and not case.row.awaits_notice:
         case.start_appeal_period()

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
+from sqlalchemy import func, select
+
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.life import PostingRecorded
 from services.cases.domain.deadlines import appeal_until, closes_after, local_day
@@ -36,9 +38,18 @@ def on_letter_posted(event: LetterPosted, work: Work) -> None:
 
 
 def _count_appeal_period(case: LockedCase, event: LetterPosted) -> None:
-    """Count from the first letter that carries the present decision (forvaltningsloven § 29)."""
+    """Count from the first letter that carries the present decision (forvaltningsloven § 29).
+
+    After a correction that gives a new period, that is the corrected letter.
+    """
     row = case.row
-    is_present = row.decided_at is not None and row.decided_at <= event.written_at
+    corrections = select(func.max(CaseHistory.at)).filter_by(case_id=row.id)
+    renewed_at = case.work.session.scalar(
+        corrections.where(CaseHistory.facts.has_key("appeal_anew"))
+    )
+    is_present = row.decided_at and all(
+        at <= event.written_at for at in (row.decided_at, renewed_at) if at
+    )
     if not is_present or row.appeal_notice not in ("", event.document_id):
         return
     row.appeal_notice = event.document_id if event.sent_on else ""

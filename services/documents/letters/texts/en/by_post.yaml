@@ -33,6 +33,7 @@ by_post:
     warn_of_lapse: We have no report that the work has started. Unless it starts by {day}, the permit lapses. Tell us when it has begun.
     lapse: The work was not reported as started in time, and the permit no longer applies. To do the work, you must apply again.
     return_documentation: We cannot approve the documentation yet. Correct what is listed below, and send it to us by {day}.
+    return_item: "We cannot approve the documentation named below. Correct it, and send it to us again. The reason is:"
     close: We have closed the case.
     close_unaccepted: We have closed the case without accepting the notice. This letter does not allow the work to start. If it is to be done, you must send a new notice.
     undo_work_report: "We have cancelled the report that the work was started or completed. Report it again when the time comes. The reason is:"

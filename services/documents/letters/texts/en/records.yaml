@@ -42,6 +42,7 @@ record:
     withdraw_letter: Request for information {letter} is withdrawn
     deliver_completion: Notice of completion
     return_documentation: The final documentation must be corrected
+    return_item: Documentation must be corrected
     approve_documentation: The final documentation is approved
     answer_duty: Obligation reported as fulfilled
     withdraw: The case is withdrawn

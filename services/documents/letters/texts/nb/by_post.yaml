@@ -33,6 +33,7 @@ by_post:
     warn_of_lapse: Vi har ikke fått melding om at arbeidet er startet. Starter det ikke senest {day}, faller tillatelsen bort. Si fra til oss når det er i gang.
     lapse: Arbeidet er ikke meldt startet i tide, og tillatelsen gjelder ikke lenger. Skal arbeidet gjøres, må dere søke på nytt.
     return_documentation: Vi kan ikke godkjenne dokumentasjonen ennå. Rett det som står nedenfor, og send det til oss senest {day}.
+    return_item: "Vi kan ikke godkjenne dokumentasjonen som er nevnt nedenfor. Rett den, og send den til oss på nytt. Grunnen er:"
     close: Vi har avsluttet saken.
     close_unaccepted: Vi har avsluttet saken uten å godta meldingen. Dette brevet gir ikke rett til å starte arbeidet. Skal det gjøres, må dere sende en ny melding.
     undo_work_report: "Vi har annullert meldingen om oppstart eller ferdig arbeid. Si fra til oss på nytt når det er aktuelt. Grunnen er:"

@@ -42,6 +42,7 @@ record:
     withdraw_letter: Mangelbrev {letter} er trukket
     deliver_completion: Ferdigmelding
     return_documentation: Sluttdokumentasjonen må rettes
+    return_item: Dokumentasjon må rettes
     approve_documentation: Sluttdokumentasjonen er godkjent
     answer_duty: Melding om oppfylt plikt
     withdraw: Saken er trukket

@@ -33,6 +33,7 @@ by_post:
     warn_of_lapse: Vi har ikkje fått melding om at arbeidet er starta. Startar det ikkje seinast {day}, fell løyvet bort. Sei frå til oss når det er i gang.
     lapse: Arbeidet er ikkje meldt starta i tide, og løyvet gjeld ikkje lenger. Skal arbeidet gjerast, må de søkje på nytt.
     return_documentation: Vi kan ikkje godkjenne dokumentasjonen enno. Rett det som står nedanfor, og send det til oss seinast {day}.
+    return_item: "Vi kan ikkje godkjenne dokumentasjonen som er nemnd nedanfor. Rett han, og send han til oss på nytt. Grunnen er:"
     close: Vi har avslutta saka.
     close_unaccepted: Vi har avslutta saka utan å godta meldinga. Dette brevet gir ikkje rett til å starte arbeidet. Skal det gjerast, må de sende ei ny melding.
     undo_work_report: "Vi har annullert meldinga om oppstart eller ferdig arbeid. Sei frå til oss på nytt når det er aktuelt. Grunnen er:"

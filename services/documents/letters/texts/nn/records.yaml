@@ -42,6 +42,7 @@ record:
     withdraw_letter: Mangelbrev {letter} er trekt
     deliver_completion: Ferdigmelding
     return_documentation: Sluttdokumentasjonen må rettast
+    return_item: Dokumentasjon må rettast
     approve_documentation: Sluttdokumentasjonen er godkjend
     answer_duty: Melding om oppfylt plikt
     withdraw: Saka er trekt

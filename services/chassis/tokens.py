@@ -44,17 +44,18 @@ class TokenSigner:
 
     def __init__(self, path: str) -> None:
         self._path = path
-        self._reused = lru_cache(maxsize=CACHE_SIZE)(lambda actor, *_key: self.sign(actor))
+        self._reused = lru_cache(maxsize=CACHE_SIZE)(lambda actor, at, _kid: self.sign(actor, at))
 
     def current(self, actor: Actor) -> str:
         """Return the same token for an unchanged actor for up to a minute.
 
-        Each service then checks its signature once, instead of for every page.
+        Each service then checks its signature once, instead of for every page. It is dated at the
+        start of the minute, so that it is not in the future if the clock is set back.
         """
-        minute = clock.now().timestamp() // REUSE_SECONDS
+        minute = int(clock.now().timestamp() // REUSE_SECONDS * REUSE_SECONDS)
         return self._reused(actor, minute, _keys(self._path)[0]["kid"])
 
-    def sign(self, actor: Actor) -> str:
+    def sign(self, actor: Actor, issued_at: int | None = None) -> str:
         """Return a five-minute service token for the actor.
 
         Raises ValueError for a public actor.
@@ -62,7 +63,7 @@ class TokenSigner:
         if actor.audience not in SIGNED_AUDIENCES:
             raise ValueError("cannot sign a token for the public audience")
         key = _keys(self._path)[0]
-        now = int(clock.now().timestamp())
+        now = issued_at or int(clock.now().timestamp())
         claims = {
             "iss": ISSUER,
             "aud": actor.audience,

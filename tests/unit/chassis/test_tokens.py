@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -102,3 +103,13 @@ def test_unknown_key_ids_cause_at_most_one_reread_a_second(
     assert len(reads) == 3
     assert verifier.verify(mint.right()) == STAFF
     assert len(reads) == 3
+
+
+def test_a_reused_token_is_valid_after_the_clock_is_set_back(keys, monkeypatch):
+    signer, minute = keys.signer(), clock.now().replace(second=0, microsecond=0)
+    monkeypatch.setattr(clock, "now", lambda: minute + timedelta(seconds=50))
+    first = signer.current(ACTOR)
+    monkeypatch.setattr(clock, "now", lambda: minute + timedelta(seconds=10))
+
+    assert signer.current(ACTOR) == first
+    assert keys.verifier().verify(first) == ACTOR

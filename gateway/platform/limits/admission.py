@@ -78,7 +78,7 @@ class Admission:
 
 
 class ReleaseAdmission:
-    """Middleware that stops counting a read when its response begins, which a stream's does too."""
+    """Middleware that stops counting a read when its response begins, even if that is a stream."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app

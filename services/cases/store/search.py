@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
 from sqlalchemy import (
@@ -105,9 +105,15 @@ def _matches(actor: Actor, q: str) -> ColumnElement[bool]:
 def _readable(actor: Actor) -> ColumnElement[bool]:
     if actor.audience != "contractor":
         return true() if reads_internal_text(actor) else false()
+    return readable_by(actor.audience) & ~_message_is_withheld()
+
+
+@cache
+def _message_is_withheld() -> ColumnElement[bool]:
+    """Build the condition once, because an alias copies every column of the case."""
     case = aliased(Case)
     withheld = type_coerce(case.withheld, JSONB)["messages"].has_key(CaseMessage.id)
-    return readable_by(actor.audience) & ~exists().where(case.id == CaseMessage.case_id, withheld)
+    return exists().where(case.id == CaseMessage.case_id, withheld)
 
 
 def _query(q: str) -> ColumnElement[Any]:

@@ -121,6 +121,14 @@ def derive(facts: Sequence[Fact]) -> Meter:
             read_on,
             not x.is_from_case,
         )
+    meter, counted = _state(facts)
+    reading, read_on = _last_reading(counted, _last_undated(facts, meter))
+    is_imported = not all(each.is_from_case for each in facts)
+    return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
+
+
+def _state(facts: Sequence[Fact]) -> tuple[Meter, list[Fact]]:
+    """Return where a meter is and whether it is in use, and the facts that count, by date."""
     meter, counted = None, list[Fact]()
     for day, of_day in groupby(sorted(_dated(facts)), key=lambda each: each[0]):
         is_older = any((each.day or each.recorded_on) < day for each in counted)
@@ -131,9 +139,7 @@ def derive(facts: Sequence[Fact]) -> Meter:
             if not (fact.is_from_case and not meter.place.may_be(fact.place)):
                 counted.append(fact)
     assert meter is not None  # noqa: S101 - a meter has at least one fact
-    reading, read_on = _last_reading(counted, facts)
-    is_imported = not all(each.is_from_case for each in facts)
-    return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
+    return meter, counted
 
 
 def _dated(facts: Sequence[Fact]) -> Iterator[tuple[date, int, object, Fact]]:
@@ -208,27 +214,34 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
     return meter._replace(place=meter.place.completed_by(fact.place), removed_on=fact.removed_on)
 
 
-def _last_reading(
-    counted: list[Fact], recorded: Sequence[Fact]
-) -> tuple[float | None, date | None]:
+def _last_reading(counted: list[Fact], undated: Fact | None) -> tuple[float | None, date | None]:
     """A reading without a date replaces a dated one only if it came later and is higher.
 
-    On the day of a removal, only a correction replaces the job's reading.
+    A job's final reading is replaced only by a later one, or by a correction for its day.
     """
     dated = [
         (x.read_on, x.is_correction or x.kind == "removed", n, x.reading)
         for n, x in enumerate(counted)
         if x.read_on and x.reading is not None
     ]
-    undated = [
-        (x.recorded_on, x.reading) for x in recorded if not x.read_on and x.reading is not None
-    ]
     if not dated:
-        return undated[-1][1] if undated else None, None
-    read_on, _, _, reading = max(dated)
-    if undated and undated[-1][0] >= read_on and undated[-1][1] > reading:
-        return undated[-1][1], None
-    return reading, read_on
+        return undated.reading if undated else None, None
+    read_on, _, at, reading = max(dated)
+    if undated is None or counted[at].kind == "removed" or (undated.reading or 0) <= reading:
+        return reading, read_on
+    is_same_day = undated.recorded_on == read_on and not counted[at].is_from_case
+    is_later = is_same_day or undated.recorded_on > read_on
+    return (undated.reading, None) if is_later else (reading, read_on)
+
+
+def _last_undated(facts: Sequence[Fact], meter: Meter) -> Fact | None:
+    """Return the last reading without a date whose row the cases and earlier rows let count."""
+    for at, row in reversed(list(enumerate(facts))):
+        if row.reading is not None and not row.read_on:
+            known = [x for n, x in enumerate(facts) if n <= at or x.is_from_case]
+            if not _contradiction(row, meter if len(known) == len(facts) else _state(known)[0]):
+                return row
+    return None
 
 
 def repeats_reversed(row: Fact, undone: Fact, known: Sequence[Fact]) -> bool:
@@ -243,12 +256,17 @@ def repeats_reversed(row: Fact, undone: Fact, known: Sequence[Fact]) -> bool:
 
 def why_ignored(row: Fact, meter: Meter) -> tuple[str, str] | None:
     """Return the field and the code of the reason why a meter is not as an imported row says."""
+    reason = _contradiction(row, meter)
+    if reason is None and row.reading not in (None, meter.reading):
+        return "reading", "meter_read_later" if row.read_on else "meter_reading_undated"
+    return reason
+
+
+def _contradiction(row: Fact, meter: Meter) -> tuple[str, str] | None:
     if bool(row.removed_on) != bool(meter.removed_on):
         return "removed_on", "meter_was_removed" if meter.removed_on else "meter_used_later"
     if not (row.place == meter.place or meter.place.may_be(row.place)):
         return "address", "meter_moved_later"
-    if row.reading not in (None, meter.reading):
-        return "reading", "meter_read_later" if row.read_on else "meter_reading_undated"
     return None
 
 

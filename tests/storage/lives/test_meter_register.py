@@ -155,3 +155,15 @@ def test_a_meter_that_a_file_has_removed_at_one_place_can_be_in_use_at_another(l
     load(life, {"number": "1000", "address": "Storgata 3"}, ROW | {"removed_on": "01.02.2026"})
 
     assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1000")
+
+
+def test_the_correction_form_of_a_removed_meter_has_its_day_of_removal(life):
+    load(life, ROW | {"removed_on": "01.02.2026"})
+
+    assert 'value="2026-02-01"' in life.town.get("staff", "/malere/1000").text
+
+
+def test_a_new_reading_is_read_with_its_new_date(life):
+    upload(life, "Målernr;Adresse;Ny stand;Ny dato\n1000;Storgata 1;100;31.12.2024".encode())
+
+    assert str(register(life)["1000"].read_on) == "2024-12-31"

@@ -89,6 +89,7 @@ METER_COLUMNS = ColumnSpec(
             "avlesen",
             "readon",
             "readingdate",
+            "nydato",
             "dato",
         ],
         "removed_on": [

@@ -1,0 +1,69 @@
+"""When a reading without a date counts. See docs/meters.md."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from services.cases.meters.rules import Fact, Place, derive, why_ignored
+
+TODAY = date(2026, 12, 31)
+HOME, ELSEWHERE = (Place("", "", 0, 0, address) for address in ("Lia 1", "Lia 3"))
+DAYS = st.sampled_from([date(2026, 10, 1), date(2026, 12, 20), TODAY])
+PLACES, READINGS = st.sampled_from([HOME, ELSEWHERE]), st.sampled_from([100, 150, 900])
+
+
+def fact(kind, reading, read_on=None, removed_on=None, place=HOME):
+    return Fact("1", "1", kind, place, reading, read_on, removed_on, TODAY)
+
+
+ROWS = st.builds(
+    fact,
+    st.sampled_from(["imported", "corrected"]),
+    st.none() | READINGS,
+    st.none() | DAYS,
+    st.none() | DAYS,
+    PLACES,
+)
+JOBS = st.builds(
+    lambda fits, reading, day, place: (
+        fact("fitted", reading, day, None, place)
+        if fits
+        else fact("removed", reading, day, day, place)
+    ),
+    st.booleans(),
+    READINGS,
+    DAYS,
+    PLACES,
+)
+
+
+@settings(max_examples=2000, deadline=None)
+@given(known=st.lists(ROWS | JOBS, min_size=1, max_size=4), place=PLACES)
+def test_an_ignored_row_without_a_date_leaves_the_reading(known, place):
+    row = fact("imported", 15000, place=place)
+    after = derive([*known, row])
+
+    assert (after.reading == 15000) == (why_ignored(row, after) is None)
+
+
+@given(day=DAYS, removed=st.booleans(), row_first=st.booleans())
+def test_a_row_without_a_date_never_replaces_a_final_reading(day, removed, row_first):
+    row = fact("imported", 15000, removed_on=day if removed else None)
+    job = fact("removed", 1520, day, day)
+    meter = derive([row, job] if row_first else [job, row])
+
+    assert (meter.reading, meter.read_on) == (1520, day)
+
+
+def test_a_fitted_meter_takes_a_reading_without_a_date_from_a_later_day_only():
+    row = fact("imported", 35)
+
+    assert derive([fact("fitted", 0, date(2026, 1, 5)), row]).reading == 35
+    assert derive([row, fact("fitted", 0, TODAY)]).reading == 0
+
+
+def test_a_corrected_address_leaves_a_reading_without_a_date():
+    assert derive([fact("imported", 35), fact("corrected", None, place=ELSEWHERE)]).reading == 35

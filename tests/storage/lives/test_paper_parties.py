@@ -11,6 +11,7 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
+from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import CloseCase, ReportStart
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
@@ -238,3 +239,12 @@ def test_saving_again_after_a_conflict_retains_a_colleagues_correction(life):
 def inputs_of(page):
     [form] = html.fromstring(page).xpath("//main//form[@data-conditions]")
     return {name: value for name, value in form.form_values() if name != "csrf"}
+
+
+def test_staff_add_letters_to_a_case_that_has_ended(life):
+    case = life.others.receive(WithdrawCase, life.others.register("SAN"))
+    incoming, outgoing = (add_document(life, case, "", kind) for kind in "IU")
+
+    assert [is_listed(life, each) for each in (incoming, outgoing)] == [False, True]
+    assert {incoming, outgoing} <= {each.document_id for each in life.others.entries(case)}
+    assert life.others.reload(case).status == "withdrawn"

@@ -37,12 +37,13 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
     case = cases.find(work.session, work.actor, request.case_id)
     if not is_case(case.case_id):
         raise RoleMissing
-    if request.answers == SCAN and not request.entry and work.actor.audience == "operator":
-        work.actor.ensure_role(*case_rules.STAFF_ROLES)  # a closed case can still be appealed
-    elif not (request.entry and request.entry.redacts):  # access is also requested in closed cases
+    is_journalled = work.actor.audience == "operator" and (request.entry or request.answers == SCAN)
+    if not is_journalled:  # letters come and go after a case has ended, too
         case_rules.ensure_may_upload(
             work.actor, case.status, case.waiting_on, duties_open=case.duties_open
         )
+    elif not (request.entry and request.entry.redacts):  # which has roles of its own
+        work.actor.ensure_role(*case_rules.STAFF_ROLES)
     case_rules.ensure_may_contribute(work.actor, case.firm_id, case.parties)
     entry = _validate_entry(work, case.case_id, request.entry) if request.entry else None
     return create_upload(

@@ -27,7 +27,7 @@ _ENDED_EARLY: frozenset[Status] = frozenset(
 )
 
 
-_APPROVED: frozenset[Status] = frozenset({"approved", "approved_with_conditions"})
+_APPROVED = frozenset(status for status, at in _STEP_OF_STATUS.items() if at == STEPS.index("work"))
 _BUILT: frozenset[Status] = frozenset(
     {"under_construction", "completion_reported", "documentation_returned"}
 )

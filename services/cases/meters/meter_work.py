@@ -86,20 +86,21 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     job, done_on = case.work.session.get(MeterJob, row.id), given.pop("done_on", None)
     if done_on and done_on > local_day(case.work.now):
         raise InvalidRequest(errors=[FieldError(field="done_on", code="meter_date_ahead")])
-    rows = _answer(
-        case,
-        {k: v for k, v in case.type.normalise(given).items() if v is not None},
-        sure=request.sure,
-    )
+    answers = {k: v for k, v in case.type.normalise(given).items() if v is not None}
+    is_new_day = bool(job and done_on and done_on != job.done_on)
+    has_reading = "old_meter_reading" in given or not swaps.needs_reading(case, done_on)
+    if is_new_day and has_reading and swaps.form_has_day(case):  # reopening deletes the job
+        answers[swaps.DAY_OF_WORK] = done_on.isoformat()
+    rows = _answer(case, answers, sure=request.sure)
     if "old_meter_reading" in given and (job or row.completed_on):
         if swaps.needs_reading(case, row.completed_on) and not rows:
             rows.append(records.row(FINAL_READING, f"{given['old_meter_reading']:.10g}"))
         swaps.CONFIRMED.set(row, swaps.MeterData())
-    if job and done_on and done_on != job.done_on:
+    if job and is_new_day:
         if done_on < local_day(row.begun_at) - LONG_BEFORE and not request.sure:
             raise InvalidRequest(errors=[FieldError(field="sure", code="meter_date_early")])
         rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
-        job.done_on = done_on
+        job.done_on, row.completed_on = done_on, row.completed_on and done_on
     if job:
         swaps.settle(case, job, even_if_repeated=request.sure and not (rows or case.by_firm))
     if job and job.repeats and not rows:  # staff ask to bill it as it is
@@ -116,6 +117,16 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
             step, rows=rows, subject="supplement" if case.by_firm else "correct_registration"
         )
         case.emit(MeterWorkReported, record=record)
+
+
+def withdraw(case: LockedCase) -> None:
+    """Stop counting the day of the work and the final reading, as the completion is cancelled."""
+    row = case.row
+    if swaps.CONFIRMED.get(row):
+        swaps.CONFIRMED.set(row, None)
+    if swaps.form_has_day(case) and swaps.asked_fields(case):
+        case.set_form({k: v for k, v in row.form.items() if k != swaps.DAY_OF_WORK})
+        submissions.add(case.work, row, corrects=True)
 
 
 def _answer(case: LockedCase, answers: dict[str, Any], *, sure: bool) -> list[records.Row]:

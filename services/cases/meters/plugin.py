@@ -18,6 +18,8 @@ class Meters(Plugin):
     """Questions doubtful meter numbers, and records a swap when its case closes."""
 
     def on_transition(self, case: LockedCase, change: Change) -> None:
+        if change.action == "undo_work_report" and change.before != "under_construction":
+            meter_work.withdraw(case)
         if change.before != case.row.status:
             swaps.follow_status(case, change.before)
 

@@ -200,10 +200,13 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
         is_disputed = (meter.has_conflict or (is_read_since and not fact.removed_on)) and is_here
         is_disputed = is_disputed and not fact.is_correction and not is_removal
         place = fact.place if fact.is_correction else fact.place.narrowed_to(meter.place)
+        place = place.completed_by(meter.place)
+        if fact.is_correction and fact.place.plot:
+            place = place._replace(fnr=fact.place.fnr, snr=fact.place.snr)
         return stated._replace(
             number=max(fact.number, meter.number, key=len),  # a spreadsheet drops leading zeros
             has_conflict=stated.has_conflict or bool(is_disputed),
-            place=place.completed_by(meter.place) if is_here else fact.place,
+            place=place if is_here else fact.place,
             removed_on=(is_here and not is_read_since and meter.removed_on) or fact.removed_on,
         )
     if meter.removed_on:

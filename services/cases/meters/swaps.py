@@ -150,8 +150,13 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
         billing.set_line(case.work, case.row, job, line, even_if_repeated=even_if_repeated)
 
 
+def form_has_day(case: GuardedCase) -> bool:
+    """Return whether the form has a day of the work. A utility's own may use the name otherwise."""
+    field = case.type.fields.get(DAY_OF_WORK)
+    return bool(field and field.type == "date" and case.row.form.get(DAY_OF_WORK))
+
+
 def _day_in_form(case: GuardedCase) -> date | None:
     """Return the form's day of the work, unless that was a plan."""
-    field, written = case.type.fields.get(DAY_OF_WORK), case.row.form.get(DAY_OF_WORK)
-    day = date.fromisoformat(written) if written and field and field.type == "date" else None
+    day = date.fromisoformat(case.row.form[DAY_OF_WORK]) if form_has_day(case) else None
     return day if day and done_report.had_come(case, day) else None

@@ -67,3 +67,11 @@ def test_a_fitted_meter_takes_a_reading_without_a_date_from_a_later_day_only():
 
 def test_a_corrected_address_leaves_a_reading_without_a_date():
     assert derive([fact("imported", 35), fact("corrected", None, place=ELSEWHERE)]).reading == 35
+
+
+def test_only_a_correction_removes_a_section():
+    whole = Place("4601", "164/123", 0, 0, "Lia 1")
+    known = fact("imported", None, place=whole._replace(snr=2))
+
+    assert derive([known, fact("imported", None, place=whole)]).place.snr == 2
+    assert derive([known, fact("corrected", None, place=whole)]).place.snr == 0

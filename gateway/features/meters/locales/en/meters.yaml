@@ -135,7 +135,7 @@ field:
   meter_used_later: The meter has been read or fitted since this date.
   meter_moved_later: A correction or a later entry has the meter at {place}.
   meter_read_later: The register has a corrected or later reading, or the final reading of a case.
-  meter_reading_undated: Without a date, the reading cannot replace a correction or a case's reading, or lower one that has a date.
+  meter_reading_undated: The register has a corrected reading, a case's reading or a higher one. Without a date, this one does not replace it.
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.
   meter_place_missing: Enter an address, or both gnr. and bnr. as numbers.

@@ -135,7 +135,7 @@ field:
   meter_used_later: Måleren er avlest eller montert etter denne datoen.
   meter_moved_later: En rettelse eller en nyere opplysning har måleren på {place}.
   meter_read_later: Registeret har en rettet eller nyere avlesning, eller sluttstanden fra en sak.
-  meter_reading_undated: Uten dato kan ikke standen erstatte en rettelse eller standen fra en sak, eller senke en avlesning med dato.
+  meter_reading_undated: Registeret har en rettet stand, standen fra en sak eller en høyere avlesning. Uten dato går ikke denne foran.
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.
   meter_place_missing: Skriv en adresse, eller både gnr. og bnr. som tall.

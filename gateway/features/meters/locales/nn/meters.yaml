@@ -135,7 +135,7 @@ field:
   meter_used_later: Målaren er avlesen eller montert etter denne datoen.
   meter_moved_later: Ei retting eller ei nyare opplysning har målaren på {place}.
   meter_read_later: Registeret har ei retta eller nyare avlesing, eller sluttstanden frå ei sak.
-  meter_reading_undated: Utan dato kan ikkje standen erstatte ei retting eller standen frå ei sak, eller senke ei avlesing med dato.
+  meter_reading_undated: Registeret har ein retta stand, standen frå ei sak eller ei høgare avlesing. Utan dato går ikkje denne føre.
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.
   meter_place_missing: Skriv ei adresse, eller både gnr. og bnr. som tal.

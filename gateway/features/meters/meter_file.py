@@ -99,7 +99,7 @@ def read_meter_file(content: bytes, options: TableOptions, language: Language) -
         raise UnreadableFile(
             **explained_facts(problem.facts, layout, "meters.column.", language)
         ) from None
-    mapped = {line: columns.values(cells) for line, cells in rows}
+    mapped = {line: columns.dated_values(cells, table.header, "read_on") for line, cells in rows}
     mark = decimal_mark(each["reading"] for each in mapped.values() if "reading" in each)
     return MeterFile(layout, list(_in_batches(mapped)), mark)
 

@@ -44,6 +44,7 @@ _MORE_HOUSE = re.compile(r" ?([-–/+&]|og |til |,(?= ?\d)) ?(\d{1,3}|(?=[a-z]\b
 _TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?|,")
 _NOT_A_STREET = frozenset({"bygg", "blokk", "hus", "inngang", "seksjon", "postboks", "pb"})
 _POSTCODE_DIGITS = 4
+_POSTCODE = re.compile(r", ?(\d{4}) [^\W\d]{2}")
 _MAX_HOUSES = 50
 
 
@@ -125,8 +126,8 @@ def parse_street(typed: str) -> StreetAddress:
     if tokens[at + 1 : at + 2] and tokens[at + 1].isdecimal():  # a street named "Gate 1"
         at += len(tokens[at + 1]) < _POSTCODE_DIGITS
     street, rest = tuple(map(street_stem, tokens[:at])), tokens[at + 1 :]
-    if at == len(tokens):
-        return StreetAddress(street, flat=flat)
+    if at == len(tokens) or tokens[at] in _POSTCODE.findall(text):
+        return StreetAddress(street, town=tuple(tokens[at:]), flat=flat)
     number, letter = int(tokens[at]), rest.pop(0) if rest and _is_letter(rest[0]) else ""
     houses = _houses(number, letter, more)
     return StreetAddress(street, number, letter, (*before, *rest), houses, bool(more), flat)

@@ -55,11 +55,25 @@ class Columns:
         own = _cells(row, self.mapping)
         if not self.fallbacks:
             return own
-        is_earlier = bool(self.by_year) and not own.get(self.by_year[0], "").strip("-–0.,")
+        is_earlier = self._is_from_earlier_year(own)
         others = {x: n for x, n in self.fallbacks.items() if is_earlier or x not in self.by_year}
         return _cells(row, others) | {
             x: own[x] for x in own if not (is_earlier and x in self.by_year)
         }
+
+    def dated_values(self, row: Sequence[str], header: Sequence[str], field: str) -> dict[str, str]:
+        """Return `values`, without the date in `field` if a value is from a year before it."""
+        values = self.values(row)
+        if field in self.by_year or not self.by_year or self.by_year[0] not in values:
+            return values
+        day, column = read_date(values.get(field, "")), header[self.fallbacks[self.by_year[0]] - 1]
+        is_later = day and (date.max - day).days < _age(column)
+        if is_later and self._is_from_earlier_year(_cells(row, self.mapping)):
+            del values[field]
+        return values
+
+    def _is_from_earlier_year(self, own: Mapping[str, str]) -> bool:
+        return bool(self.by_year) and not own.get(self.by_year[0], "").strip("-–0.,")
 
 
 def _cells(row: Sequence[str], columns: Mapping[str, int]) -> dict[str, str]:

@@ -166,7 +166,10 @@ def _take_geometry(geometry: Any, feature: Line, reading: Reading) -> None:
     content = geometry if isinstance(geometry, dict) else {}
     kind, parts = content.get("type"), content.get("geometries")
     _take_system(content, line, reading)
-    if kind == "GeometryCollection" and isinstance(parts, list) and parts:
+    is_known = isinstance(kind, str) and kind in _DEPTHS
+    if reading.outlines_only and is_known != ("coordinates" in content):
+        reading.add_fault("bad_geometry", line)  # a layer leaves out what is merely empty
+    elif kind == "GeometryCollection" and isinstance(parts, list) and parts:
         for part in parts:
             _take_geometry(part, feature, reading)
     elif isinstance(kind, str) and kind in _DEPTHS:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import json
 import sqlite3
 import struct
 import zipfile
@@ -212,3 +213,41 @@ def test_a_pipe_that_bounds_an_area_stays_in_the_layer():
     outcome, pipes = read(f"{SOSI_HEADER}{pipe}{fence}.FLATE 3:\n..REF :1 :2\n.SLUTT\n".encode())
 
     assert (outcome, pipes[0]["network"]) == ({"objects": 1, "skipped": 1}, "water")
+
+
+@pytest.mark.parametrize("part", ["a.shp", "a.shx", "a.dbf"])
+@pytest.mark.parametrize("size", [512, 100_000])
+def test_a_part_that_is_zeroed_anywhere_never_gives_a_partial_import(tmp_path, part, size):
+    write_pipes(tmp_path / "a.shp")
+    whole, content = read(zipped(tmp_path)), (tmp_path / part).read_bytes()
+    for at in (108, *range(0, len(content), 236), len(content) - 80, len(content) - 12):
+        zeros = bytes(len(content[at : at + size]))
+        (tmp_path / part).write_bytes(content[:at] + zeros + content[at + size :])
+        result = read(zipped(tmp_path))
+        assert "fault" in result[0] or result == whole, at
+
+
+def test_a_table_that_pads_its_text_with_zeros_is_read(tmp_path):
+    write_pipes(tmp_path / "a.shp")
+    whole, dbf = read(zipped(tmp_path)), (tmp_path / "a.dbf").read_bytes()
+    (tmp_path / "a.dbf").write_bytes(dbf.replace(b"9      ", b"9\0\0\0\0\0 "))
+
+    assert (tmp_path / "a.dbf").read_bytes() != dbf
+    assert read(zipped(tmp_path))[0] == whole[0]
+
+
+@pytest.mark.parametrize(
+    ("geometry", "fault"),
+    [
+        ({"type": "Linestring", "coordinates": [[5, 60], [5, 61]]}, "damaged"),
+        ({"coordinates": [[5, 60], [5, 61]]}, "damaged"),
+        ({"type": "LineString"}, "damaged"),
+        ({"type": "LineString", "coordinates": []}, None),
+        (None, None),
+    ],
+)
+def test_a_malformed_geometry_is_not_taken_for_an_empty_one(geometry, fault):
+    pipe = {"type": "LineString", "coordinates": [[5, 60], [5, 60.1]]}
+    features = [{"type": "Feature", "geometry": each} for each in (pipe, geometry)]
+
+    assert read(json.dumps({"features": features}).encode())[0].get("fault") == fault

@@ -68,6 +68,7 @@ def test_a_variant_gives_the_same_meter(name):
         ("1;Vei 1;2026-03-12", "meter_plot_invalid"),
         ("7E+11;Vei 1", "meter_number_rounded"),
         ("1;Nordgård", "meter_house_missing"),
+        ("1;Nordgård, 5700 Voss", "meter_house_missing"),
         ("1;Vei 12-3", "meter_house_missing"),
         ("1;Postboks 12", "meter_place_missing"),
         ("1;Vei 1;164/123;124", "meter_columns_differ"),
@@ -167,3 +168,15 @@ def test_only_a_status_that_says_so_is_imported_as_in_use(status):
     assert read(b"Meter number;Address;Status\n1;Vei 1;I bruk").removed_on is None
     with pytest.raises(InvalidRequest):
         read(f"Målernr;Adresse;Status\n1;Vei 1;{status}".encode())
+
+
+@pytest.mark.parametrize("dates", ["Avlest dato", "Dato 2026"])
+def test_last_years_reading_does_not_get_this_years_date(dates):
+    header = f"Målernr;Adresse;Stand 2025;Stand 2026;{dates}"
+    lines = "1;Vei 1;900;0;1.12.2026\n2;Vei 2;900;;1.12.2025\n3;Vei 3;900;950;1.12.2026"
+
+    assert [(x.reading, x.read_on) for x in read_all(f"{header}\n{lines}".encode())] == [
+        (900, None),
+        (900, date(2025, 12, 1)),
+        (950, date(2026, 12, 1)),
+    ]

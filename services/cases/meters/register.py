@@ -26,7 +26,7 @@ from sqlalchemy.orm import Session
 
 from services.cases.contract.types.meters import MeterFactKind
 from services.cases.meters.model import MeterFact, MeterFlag
-from services.cases.meters.rules import Fact, Meter, Place, derive, street_of
+from services.cases.meters.rules import Fact, Meter, Place, derive, has_state_of, street_of
 
 _STORED = (
     "key",
@@ -134,9 +134,7 @@ def mark_repeats(session: Session, utility: str, job: Sequence[Fact], *, dispute
             .where(MeterFact.kind.in_(kinds))
         )
         for row in session.scalars(rows).all():
-            is_older = bool(row.read_on and fact.day and row.read_on < fact.day)
-            is_news = bool(fact.removed_on) or not is_older
-            if _repeats(row, fact) and (is_news if disputed else not _has_other_reading(row, fact)):
+            if _repeats(row, fact) and (disputed or not _has_other_reading(row, fact)):
                 row.kind = kinds[row.kind]
     session.flush()
 
@@ -145,12 +143,12 @@ def _repeats(row: MeterFact, fact: Fact) -> bool:
     """Return whether a row has a job's place, and its removal, its use or its reading."""
     is_here = fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields))
     has_reading = row.read_on == fact.read_on and not _has_other_reading(row, fact)
-    return is_here and (row.removed_on == fact.removed_on or has_reading)
+    return is_here and (has_state_of(fact, row.read_on, row.removed_on) or has_reading)
 
 
 def _has_other_reading(row: MeterFact, fact: Fact) -> bool:
     """Return whether a row contradicts a job's reading. Fitters omit the litres."""
-    is_later = row.read_on and fact.read_on and row.read_on > fact.read_on
+    is_later = not fact.removed_on and row.read_on and fact.read_on and row.read_on > fact.read_on
     return not is_later and row.reading is not None and int(row.reading) != int(fact.reading or 0)
 
 

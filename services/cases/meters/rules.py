@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import lru_cache
 from itertools import groupby
 from typing import NamedTuple
@@ -13,6 +13,8 @@ from services.chassis.norway import Property
 from services.chassis.norway.places import StreetAddress, parse_street
 
 street_of = lru_cache(maxsize=4096)(parse_street)
+BOOKED_WITHIN = timedelta(days=14)
+"""How far billing's date of a job may be from the case's."""
 
 
 class Place(NamedTuple):
@@ -122,7 +124,7 @@ def derive(facts: Sequence[Fact]) -> Meter:
             not x.is_from_case,
         )
     meter, counted = _state(facts)
-    reading, read_on = _last_reading(counted, _last_undated(facts, meter))
+    reading, read_on = _last_reading(counted, facts, _last_undated(facts, meter))
     is_imported = not all(each.is_from_case for each in facts)
     return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
 
@@ -217,7 +219,9 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
     return meter._replace(place=meter.place.completed_by(fact.place), removed_on=fact.removed_on)
 
 
-def _last_reading(counted: list[Fact], undated: Fact | None) -> tuple[float | None, date | None]:
+def _last_reading(
+    counted: list[Fact], recorded: Sequence[Fact], undated: Fact | None
+) -> tuple[float | None, date | None]:
     """A reading without a date replaces a dated one only if it came later and is higher.
 
     A job's final reading is replaced only by a later one, or by a correction for its day.
@@ -232,8 +236,11 @@ def _last_reading(counted: list[Fact], undated: Fact | None) -> tuple[float | No
     read_on, _, at, reading = max(dated)
     if undated is None or counted[at].kind == "removed" or (undated.reading or 0) <= reading:
         return reading, read_on
-    is_same_day = undated.recorded_on == read_on and not counted[at].is_from_case
-    is_later = is_same_day or undated.recorded_on > read_on
+    if counted[at].is_from_case:
+        is_later = undated.recorded_on > read_on
+    else:
+        position = {fact: n for n, fact in enumerate(recorded)}
+        is_later = position[undated] > position[counted[at]]
     return (undated.reading, None) if is_later else (reading, read_on)
 
 
@@ -247,14 +254,21 @@ def _last_undated(facts: Sequence[Fact], meter: Meter) -> Fact | None:
     return None
 
 
+def has_state_of(job: Fact, read_on: date | None, removed_on: date | None) -> bool:
+    """Return whether a row has a job's removal at about its time, or the meter in use since."""
+    if job.removed_on and removed_on:
+        return abs(job.removed_on - removed_on) <= BOOKED_WITHIN
+    is_older = read_on and job.day and read_on < job.day - BOOKED_WITHIN
+    return not (job.removed_on or removed_on or is_older)
+
+
 def repeats_reversed(row: Fact, undone: Fact, known: Sequence[Fact]) -> bool:
     """Return whether a row says what a reversed job did, and nothing has settled it since."""
-    is_older = bool(row.day and undone.day and row.day < undone.day)
-    is_same = row.removed_on == undone.removed_on and undone.place.may_be(row.place)
+    is_same = has_state_of(undone, row.read_on, row.removed_on) and undone.place.may_be(row.place)
     is_settled = any(
         x.is_correction or (x.kind == undone.kind and x.place.may_be(undone.place)) for x in known
     )
-    return is_same and not is_older and not is_settled
+    return is_same and not is_settled
 
 
 def why_ignored(row: Fact, meter: Meter) -> tuple[str, str] | None:

@@ -75,3 +75,8 @@ def test_only_a_correction_removes_a_section():
 
     assert derive([known, fact("imported", None, place=whole)]).place.snr == 2
     assert derive([known, fact("corrected", None, place=whole)]).place.snr == 0
+
+
+@given(kind=st.sampled_from(["imported", "corrected"]), day=DAYS)
+def test_a_reading_without_a_date_does_not_block_a_row_after_it(kind, day):
+    assert derive([fact("imported", 15000), fact(kind, 1520, day)]).reading == 1520

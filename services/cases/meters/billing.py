@@ -18,6 +18,7 @@ from services.cases.meters.rules import Fact, Place, derive
 from services.cases.model import Case
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
+from services.chassis.norway.cadastre import MAX_ADDRESS
 
 SAME_JOB_WITHIN = timedelta(days=60)
 _JOBS = select(Case, MeterJob).join(MeterJob, MeterJob.case_id == Case.id).order_by(Case.number)
@@ -38,7 +39,7 @@ def set_line(
             _bill(work, row, job, even_if_repeated=even_if_repeated)
         return
     if before and not job.repeats:
-        _reverse(work, row, before)
+        _reverse(work, row)
     job.line, job.repeats = line, ""
     _bill(work, row, job, even_if_repeated=even_if_repeated)
     if before:
@@ -52,16 +53,27 @@ def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = Fals
     job.repeats = "" if even_if_repeated else _find_billed(work.session, row, job.line)
     job.is_waiting = bool(job.repeats)
     if not job.repeats:
-        _append(work, row, job.line)
-        facts = _facts_of(job.line, local_day(work.now))
-        for old in register.facts_of(work.session, row.utility, _meters(job.line)[:1]).values():
-            facts = [x._replace(place=x.place.narrowed_to(derive(old).place)) for x in facts]
+        line = _with_flat_of_old_meter(work.session, row.utility, job.line)
+        _append(work, row, line)
+        facts = _facts_of(line, local_day(work.now))
         register.add(work.session, row.utility, facts, row.number or "")
         register.mark_repeats(work.session, row.utility, facts, disputed=False)
         register.refresh(work.session, row.utility, [each.key for each in facts])
 
 
-def _reverse(work: Work, row: Case, line: MeterSwapView) -> None:
+def _with_flat_of_old_meter(session: Session, utility: str, line: MeterSwapView) -> MeterSwapView:
+    """Add the flat and section that the register has, unless the case names them."""
+    place = Place.of(line.property)
+    for facts in register.facts_of(session, utility, _meters(line)[:1]).values():
+        place = place.narrowed_to(derive(facts).place)
+    narrowed = {"address": place.address[:MAX_ADDRESS], "snr": place.snr}
+    return line.model_copy(update={"property": line.property.model_copy(update=narrowed)})
+
+
+def _reverse(work: Work, row: Case) -> None:
+    """Reverse the case's last line."""
+    lines = select(MeterSwap.line).filter_by(case_id=row.id).order_by(MeterSwap.position)
+    line = work.session.scalars(lines).all()[-1]
     _append(work, row, line.model_copy(update={"swap_id": new_id(), "reverses": line.swap_id}))
     keys = _meters(line)
     register.withdraw(work.session, row.utility, keys, MeterFact.case_number == row.number)

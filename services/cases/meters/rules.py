@@ -137,7 +137,7 @@ def _state(facts: Sequence[Fact]) -> tuple[Meter, list[Fact]]:
         for fact in _in_order([each[-1] for each in of_day], meter if is_older else None):
             if meter and _is_misplaced(meter, fact, counted):
                 meter = meter._replace(place=fact.place, has_conflict=True)
-            meter = _after(meter, fact)
+            meter = _with_known_plot(_after(meter, fact), counted)
             if not (fact.is_from_case and not meter.place.may_be(fact.place)):
                 counted.append(fact)
     assert meter is not None  # noqa: S101 - a meter has at least one fact
@@ -217,6 +217,14 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
     if not is_here:  # a mistyped number must not remove or move the neighbour's meter
         return meter._replace(has_conflict=True)
     return meter._replace(place=meter.place.completed_by(fact.place), removed_on=fact.removed_on)
+
+
+def _with_known_plot(meter: Meter, earlier: list[Fact]) -> Meter:
+    """Give a meter that has returned to an address the plot that it had there."""
+    if meter.place.plot:
+        return meter
+    there = (x.place for x in reversed(earlier) if x.place.plot and x.place.may_be(meter.place))
+    return meter._replace(place=meter.place.completed_by(next(there, meter.place)))
 
 
 def _last_reading(

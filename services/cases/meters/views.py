@@ -28,9 +28,11 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
     keys = select(MeterFact.key).where(MeterFact.utility == utility, MeterFact.key > wanted.cursor)
     if isinstance(typed, CadastralNumber):
         keys = keys.where(MeterFact.plot == f"{typed.gnr}/{typed.bnr}")
-    elif typed:
-        by_street = MeterFact.street.contains(typed.street_key) if typed.street else false()
-        keys = keys.where(or_(by_street, MeterFact.key.contains(part) if part else false()))
+    elif wanted.q.strip():
+        typed = typed or street_of(wanted.q)
+        by_flat = MeterFact.address.icontains(typed.flat) if typed.flat else false()
+        by_place = MeterFact.street.contains(typed.street_key) if typed.street else by_flat
+        keys = keys.where(or_(by_place, MeterFact.key.contains(part) if part else false()))
     if wanted.conflicts:
         flagged = select(MeterFlag.key).filter_by(utility=utility, has_conflict=True)
         keys = keys.where(MeterFact.key.in_(flagged))

@@ -13,6 +13,7 @@ Latitude = Annotated[float, Field(ge=57, le=81.5)]
 Longitude = Annotated[float, Field(ge=-10, le=34)]
 """Longitude in degrees, limited to Norway including Svalbard."""
 
+MAX_ADDRESS = 200
 _HIGHEST = 99_999
 """Largest number in a property identifier; the register uses at most five digits."""
 
@@ -33,7 +34,7 @@ class Property(BaseModel):
     bnr: int = Field(ge=1, le=_HIGHEST)
     fnr: int = Field(default=0, ge=0, le=_HIGHEST)
     snr: int = Field(default=0, ge=0, le=_HIGHEST)
-    address: str = Field(default="", max_length=200)
+    address: str = Field(default="", max_length=MAX_ADDRESS)
     lat: Latitude | None = Field(default=None, exclude_if=lambda value: value is None)
     lon: Longitude | None = Field(default=None, exclude_if=lambda value: value is None)
     """Position in degrees, from a map or an address lookup; omitted from JSON if unknown."""

@@ -63,7 +63,8 @@ def read_rows(
         return _split(csv_rows(text, separator), known, options.header_line)
 
     (line, header), rows = split()
-    return Table(line, header, _no_wider_than(header, rows), lambda: split()[1], encoding)
+    rows = _of_width(len(header), rows, has_line_end=text.endswith(("\n", "\r")))
+    return Table(line, header, rows, lambda: split()[1], encoding)
 
 
 def _workbook(content: bytes, known: Collection[str], options: TableOptions) -> Table:
@@ -137,9 +138,14 @@ def _unwrapped(cell: str) -> str:
     return cell[1:] if cell.startswith(("'+", "'-", "'=", "'@")) else cell
 
 
-def _no_wider_than(header: list[str], rows: Iterable[Row]) -> Iterator[Row]:
-    """Raise NoTable for a row wider than the header, a sign of an unquoted separator."""
+def _of_width(width: int, rows: Iterable[Row], *, has_line_end: bool) -> Iterator[Row]:
+    """Raise NoTable for a row that is too wide, a sign of an unquoted separator, or if the text
+    ends in the only row that is too narrow, a sign of an interrupted transfer."""
+    full, narrow, line, cells = 0, 0, 0, list[str]()
     for line, cells in rows:
-        if any(cells[len(header) :]):
+        if any(cells[width:]):
             raise NoTable("cells", line=line)
+        full, narrow = full + (len(cells) >= width), narrow + (len(cells) < width)
         yield line, cells
+    if not has_line_end and full and narrow == 1 and 1 < len(cells) < width:
+        raise NoTable("cut", line=line)

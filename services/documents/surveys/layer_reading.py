@@ -21,6 +21,8 @@ NAMES = ("NAVN", "NAMN", "NAME", "OMRÅDENAVN", "OMRADENAVN")
 NETWORKS = {"water": "water", "foul": "sewage", "storm": "stormwater", "combined": "combined"}
 """The `PipeNetwork` of each service in pipes.yaml."""
 _SHAPEFILE_NAME_BYTES = 10
+_NO_VALUE = re.compile(r"|0|-[19]+|\*|nan")
+"""What programs write in an empty field, such as -1 or -9999."""
 _TWO_SIZES = re.compile(r"\d{3} ?[x×/] ?\d{3}", re.IGNORECASE)
 """A culvert or an egg-shaped sewer, which has no one diameter."""
 _ANY_PIPE = ("ledning", "va_ledning", "valedning", "hovedledning", "stikkledning", "rør", "linje")
@@ -146,7 +148,7 @@ def facts_of(attributes: Mapping[str, Any], collection: str) -> dict[str, str]:
         for name, value in attributes.items()
         if (known := known_attribute(name)) and isinstance(value, str | float | int)
     )
-    return _facts(tuple(each for each in given if each[1] not in ("", "0", "*", "nan")), collection)
+    return _facts(tuple(each for each in given if not _NO_VALUE.fullmatch(each[1])), collection)
 
 
 @lru_cache(maxsize=65_536)

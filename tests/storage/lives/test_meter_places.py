@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from services.cases.contract.operations.meters import ListMeters
+from services.cases.contract.operations.endings import ReopenNotice
+from services.cases.contract.operations.meters import ListMeters, ListMeterSwaps
 from tests.storage.lives.other_cases import PLACE
 from tests.storage.lives.test_meter_billing import accept, on_paper
 from tests.storage.lives.test_meters import ROW, load, look_up
@@ -24,3 +25,29 @@ def test_a_new_meter_gets_the_flat_of_the_one_that_it_replaces(life):
 
     found = [look_up(life, address=f"Storgata 1, {flat}") for flat in ("H0101", "H0201")]
     assert found == ["1001", "2001"]
+
+
+def test_the_lines_for_billing_have_the_flat_and_section_of_the_old_meter(life):
+    load(life, ROW | {"flat": "H0101", "gnr": f"{PLACE['gnr']}/{PLACE['bnr']}", "snr": "3"})
+    case = accept(life, on_paper(life))
+    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
+
+    lines = life.call("staff", ListMeterSwaps(case_id=case.case_id)).items
+    assert [(x.property.address, x.property.snr) for x in lines] == [("Storgt. 1, H0101", 3)] * 2
+
+
+def test_a_search_for_a_flat_finds_only_its_meters(life):
+    load(
+        life, ROW | {"flat": "H0101"}, ROW | {"number": "2", "flat": "H0201"}, ROW | {"number": "3"}
+    )
+
+    found = [life.call("staff", ListMeters(q=q)).items for q in ("h0101", "H0301", "?")]
+    assert [[x.number for x in each] for each in found] == [["1000"], [], []]
+
+
+def test_a_meter_that_returns_to_its_address_has_its_plot_again(life):
+    load(life, ROW | {"gnr": "164/229"})
+    for address in ("Storgata 11", "Storgata 1"):
+        load(life, {"number": "1000", "address": address})
+
+    assert [x.number for x in life.call("staff", ListMeters(q="164/229")).items] == ["1000"]

@@ -92,6 +92,13 @@ def test_ambiguous_row_is_refused_with_its_line_number(rows: str, why: str) -> N
     assert refusal(f"Navn;Nr\n{rows}".encode()).facts == {"why": why, "line": 2}
 
 
+def test_a_file_that_is_cut_off_in_its_last_row_is_refused() -> None:
+    text = "Navn;Stand;Dato\nKari;1200;1.1.2025\nPer;12"
+
+    assert refusal(text.encode()).facts == {"why": "cut", "line": 3}
+    assert list(read_rows(f"{text}\n".encode()))[2] == ["Per", "12"]
+
+
 def test_workbook_cells_of_each_type() -> None:
     noon = datetime(2024, 3, 1, 12, 5)  # noqa: DTZ001 - Excel has no time zones
     row = [311153056, "00123", date(2024, 3, 1), noon, 4.5]

@@ -152,6 +152,7 @@ def test_nested_and_overlapping_parts_are_not_holes():
         ("", {"FCODE": "SPO", "DN": 160}, ("sewage", "160", "")),
         ("", {"FCODE": "AFO", "Rørdimensjon": "Ø400"}, ("combined", "400", "")),
         ("", {"TEMA": "VLP", "RØRMATERIALE": "PE100", "DIM": 0}, ("water", "", "PE100")),
+        ("", {"TEMA": "VL", "DIM": -9999, "MATERIALE": "-1"}, ("water", "", "")),
         ("", {"OBJTYPE": "Spillvassleidning"}, ("sewage", "", "")),
         ("", {"OBJTYPE": "Overvassleidning", "innvendig_diameter": 300}, ("stormwater", "300", "")),
         ("Vann og avløp", {"bruk": "Spillvann", "navn": "Vassbakken"}, ("other", "", "")),

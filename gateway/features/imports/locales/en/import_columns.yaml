@@ -19,6 +19,7 @@ refusal_why:
     empty: "The file has no rows to read."
     quotes: "A quotation mark on line {line} is not closed. Correct it, or save the file as .xlsx."
     cells: "Line {line} has more cells than the header. Put quotation marks around text that contains the separator, or give the column a header."
+    cut: "The file ends in the middle of line {line} and may be cut off. Export it again, or complete or remove the line."
     workbook: "The file is damaged or is not a workbook. Open it and save it again as .xlsx or CSV."
     password: "The workbook is protected by a password. Save a copy without one."
     too_large: "The workbook is too large. Delete sheets and cells that are not part of the table, or save it as CSV."

@@ -19,6 +19,7 @@ refusal_why:
     empty: "Filen har ingen rader å lese."
     quotes: "Et anførselstegn på linje {line} blir ikke lukket. Rett det, eller lagre filen som .xlsx."
     cells: "Linje {line} har flere celler enn overskriften. Sett anførselstegn rundt tekst som inneholder skilletegnet, eller gi kolonnen en overskrift."
+    cut: "Filen slutter midt i linje {line}, og kan være avkuttet. Eksporter den på nytt, eller fullfør eller fjern linjen."
     workbook: "Filen er skadet eller er ikke et regneark. Åpne den og lagre den på nytt som .xlsx eller CSV."
     password: "Regnearket er beskyttet med passord. Lagre en kopi uten passord."
     too_large: "Regnearket er for stort. Slett ark og celler som ikke hører til tabellen, eller lagre det som CSV."

@@ -19,6 +19,7 @@ refusal_why:
     empty: "Fila har ingen rader å lese."
     quotes: "Eit hermeteikn på linje {line} blir ikkje lukka. Rett det, eller lagre fila som .xlsx."
     cells: "Linje {line} har fleire celler enn overskrifta. Set hermeteikn rundt tekst som inneheld skiljeteiknet, eller gi kolonnen ei overskrift."
+    cut: "Fila sluttar midt i linje {line}, og kan vere avkorta. Eksporter henne på nytt, eller fullfør eller fjern linja."
     workbook: "Fila er skadd eller er ikkje eit rekneark. Opne henne og lagre på nytt som .xlsx eller CSV."
     password: "Reknearket er verna med passord. Lagre ein kopi utan passord."
     too_large: "Reknearket er for stort. Slett ark og celler som ikkje høyrer til tabellen, eller lagre det som CSV."

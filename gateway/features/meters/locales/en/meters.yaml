@@ -37,7 +37,7 @@ meters:
   missing: Missing
   not_exported: Not in any file
   repeats: The same meter as in {number}
-  repeat_released: The job repeated another, which has been undone or corrected. Save if this one is to be billed.
+  repeat_released: The job repeated another, which was later undone or corrected. Save if this one is to be billed.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
@@ -139,7 +139,7 @@ field:
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.
   meter_place_missing: Enter an address, or both gnr. and bnr. as numbers.
-  meter_date_invalid: "Enter the date like this: 31.12.2025."
+  meter_date_invalid: "Enter the date like this: 31.12.2025. In a spreadsheet, format the cell as a date."
 timeline:
   report_meter_work: Meter number or reading added or corrected
   dismiss_meter_job: The meter job is not for billing

@@ -37,7 +37,7 @@ meters:
   missing: Mangler
   not_exported: Er ikke med i noen fil
   repeats: Samme måler som i {number}
-  repeat_released: Jobben gjentok en annen, som nå er angret eller rettet. Lagre hvis denne skal faktureres.
+  repeat_released: Jobben gjentok en annen, som siden ble angret eller rettet. Lagre hvis denne skal faktureres.
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
@@ -139,7 +139,7 @@ field:
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.
   meter_place_missing: Skriv en adresse, eller både gnr. og bnr. som tall.
-  meter_date_invalid: "Skriv datoen slik: 31.12.2025."
+  meter_date_invalid: "Skriv datoen slik: 31.12.2025. I et regneark må cellen ha datoformat."
 timeline:
   report_meter_work: Målernummer eller stand er lagt til eller rettet
   dismiss_meter_job: Målerjobben skal ikke til fakturering

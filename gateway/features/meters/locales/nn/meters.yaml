@@ -37,7 +37,7 @@ meters:
   missing: Manglar
   not_exported: Er ikkje med i noka fil
   repeats: Same målar som i {number}
-  repeat_released: Jobben gjentok ein annan, som no er angra eller retta. Lagre om denne skal fakturerast.
+  repeat_released: Jobben gjentok ein annan, som sidan vart angra eller retta. Lagre om denne skal fakturerast.
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
@@ -139,7 +139,7 @@ field:
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.
   meter_place_missing: Skriv ei adresse, eller både gnr. og bnr. som tal.
-  meter_date_invalid: "Skriv datoen slik: 31.12.2025."
+  meter_date_invalid: "Skriv datoen slik: 31.12.2025. I eit rekneark må cella ha datoformat."
 timeline:
   report_meter_work: Målarnummer eller stand er lagt til eller retta
   dismiss_meter_job: Målarjobben skal ikkje til fakturering

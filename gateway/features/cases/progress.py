@@ -25,12 +25,10 @@ ENDED: list[Status] = ["closed", "closed_unanswered", "withdrawn", "lapsed", "di
 _ENDED_EARLY: frozenset[Status] = frozenset(
     {"refused", "dismissed", "withdrawn", "lapsed", "closed_unanswered"}
 )
-
-
-_APPROVED = frozenset(status for status, at in _STEP_OF_STATUS.items() if at == STEPS.index("work"))
 _BUILT: frozenset[Status] = frozenset(
     {"under_construction", "completion_reported", "documentation_returned"}
 )
+_APPROVED = _BUILT | {"approved", "approved_with_conditions"}
 
 
 def progress_steps(case: CaseView, timeline: Sequence[TimelineEntry]) -> list[tuple[str, State]]:

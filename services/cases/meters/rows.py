@@ -37,7 +37,18 @@ _IN_USE = (
     "true",
 )
 _TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}")
-_NOTHING = ("", "-", "\N{EN DASH}")
+_NOTHING = frozenset({"-", "\N{EN DASH}", "NULL", "null", "#N/A", "#I/T", "N/A", "n/a"})
+_LITRES = ("l", "ltr", "liter", "litre", "litres", "dm3", "dm³")
+
+
+def number_fault(number: str) -> str:
+    """Return the code of what keeps a text from being one meter's number, if anything does."""
+    if _ROUNDED.fullmatch(number):
+        return "meter_number_rounded"
+    if _TWO_NUMBERS.search(number):
+        return "meter_numbers_several"
+    is_valid = meter_key(number) and len(number) <= MAX_NUMBER and number.isprintable()
+    return "" if is_valid else "meter_number_invalid"
 
 
 @dataclass(frozen=True)
@@ -52,13 +63,12 @@ class RowReader:
 
     def read(self, row: Mapping[str, str]) -> Fact:
         """Raises InvalidRequest with the first faulty cell."""
+        row = {name: cell for name, cell in row.items() if cell not in _NOTHING}
         number = _whole(" ".join(row.get("number", "").split()).lstrip("'"))
-        if _ROUNDED.fullmatch(number):
-            _refuse("number", "meter_number_rounded")
-        if _TWO_NUMBERS.search(number):
-            _refuse("number", "meter_numbers_several")
-        if not (key := meter_key(number)) or len(number) > MAX_NUMBER or not number.isprintable():
-            _refuse("number", "meter_number_invalid")
+        if code := number_fault(number):
+            _refuse("number", code)
+        if row.get("unit", "").lower() in _LITRES:
+            _refuse("unit", "meter_in_litres")
         place, reading = self._place(row), self._reading(row.get("reading", ""))
         read_on, removed_on = self._day(row, "read_on"), self._day(row, "removed_on")
         if read_on and removed_on and read_on > removed_on + timedelta(days=366):
@@ -66,6 +76,7 @@ class RowReader:
         status = row.get("status", "")
         if not (removed_on or status in ("", "1") or folded(status) in _IN_USE):
             _refuse("status", "meter_status_unknown", value=status[:MAX_NUMBER])
+        key = meter_key(number)
         return Fact(key, number, self.kind, place, reading, read_on, removed_on, self.today)
 
     def _place(self, row: Mapping[str, str]) -> Place:
@@ -80,7 +91,7 @@ class RowReader:
         return place
 
     def _reading(self, written: str) -> float | None:
-        if written in _NOTHING:
+        if not written:
             return None
         try:
             value = read_number(written, self.decimal_mark)
@@ -155,7 +166,7 @@ def _plot(row: Mapping[str, str]) -> tuple[str, str, int, int]:
 
 def _cell(row: Mapping[str, str], name: str) -> str:
     written = row.get(name, "")
-    return "" if written in _NOTHING or not written.strip("0.,") else _whole(written)
+    return _whole(written) if written.strip("0.,") else ""
 
 
 def _whole(written: str) -> str:

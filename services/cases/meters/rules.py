@@ -87,6 +87,11 @@ class Fact(NamedTuple):
         return self.kind in ("corrected", "disputed_correction")
 
     @property
+    def is_imported_zero(self) -> bool:
+        """Whether a file has the reading 0, which billing also writes for a missing one."""
+        return self.reading == 0 and self.kind in ("imported", "disputed")
+
+    @property
     def is_from_case(self) -> bool:
         return self.kind in ("fitted", "removed")
 
@@ -123,6 +128,8 @@ def derive(facts: Sequence[Fact]) -> Meter:
             read_on,
             not x.is_from_case,
         )
+    if any(each.reading for each in facts):
+        facts = [x._replace(reading=None) if x.is_imported_zero else x for x in facts]
     meter, counted = _state(facts)
     reading, read_on = _last_reading(counted, facts, _last_undated(facts, meter))
     is_imported = not all(each.is_from_case for each in facts)
@@ -197,7 +204,8 @@ def _after(meter: Meter | None, fact: Fact) -> Meter:
     is_here = meter.place.may_be(fact.place)
     if not fact.is_from_case:
         # Billing may have estimated a reading, so only staff can settle a conflict.
-        is_read_since = meter.removed_on and fact.read_on and fact.read_on > meter.removed_on
+        seen_on = fact.read_on if fact.is_correction or fact.reading is not None else None
+        is_read_since = meter.removed_on and seen_on and seen_on > meter.removed_on
         is_removal = fact.removed_on and not meter.removed_on
         is_disputed = (meter.has_conflict or (is_read_since and not fact.removed_on)) and is_here
         is_disputed = is_disputed and not fact.is_correction and not is_removal
@@ -283,6 +291,8 @@ def why_ignored(row: Fact, meter: Meter) -> tuple[str, str] | None:
     """Return the field and the code of the reason why a meter is not as an imported row says."""
     reason = _contradiction(row, meter)
     if reason is None and row.reading not in (None, meter.reading):
+        if row.is_imported_zero:
+            return "reading", "meter_reading_zero"
         return "reading", "meter_read_later" if row.read_on else "meter_reading_undated"
     return reason
 

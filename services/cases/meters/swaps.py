@@ -16,12 +16,13 @@ from services.cases.case.plugins import PluginData
 from services.cases.catalogue.form_check import Values, condition_holds
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_meter
 from services.cases.contract.types.enums import Status
-from services.cases.contract.types.meters import MeterSwapView, MeterWorkField, meter_key
+from services.cases.contract.types.meters import MeterSwapView, MeterWorkField
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.references import APPROVED
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import billing, register
 from services.cases.meters.model import MeterJob
+from services.cases.meters.rows import number_fault
 from services.chassis.ids import new_id
 
 KIND = "meter_work"
@@ -59,12 +60,12 @@ def asked_fields(case: GuardedCase) -> list[MeterWorkField]:
 
 
 def missing_answers(case: GuardedCase) -> list[MeterWorkField]:
-    """Return what a line needs of the form. A number such as "ukjent" is none."""
+    """Return what a line needs of the form. A number that the import would refuse is none."""
     shown = case.type.visible(case.row.form)
     given = {
-        "old_meter_number": meter_key(str(shown.get(OLD_METER, ""))),
+        "old_meter_number": not number_fault(str(shown.get(OLD_METER, ""))),
         "old_meter_reading": reading_of(shown, "old") is not None,
-        "new_meter_number": meter_key(str(shown.get(NEW_METER, ""))),
+        "new_meter_number": not number_fault(str(shown.get(NEW_METER, ""))),
     }
     return [name for name in asked_fields(case) if not given.get(name, True)]
 

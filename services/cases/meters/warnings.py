@@ -18,7 +18,8 @@ from services.cases.contract.types.meters import meter_key
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import register, reports, store
-from services.cases.meters.rules import Meter, Place, highest_plausible
+from services.cases.meters.rows import number_fault
+from services.cases.meters.rules import BOOKED_WITHIN, Meter, Place, highest_plausible
 from services.cases.meters.swaps import DAY_OF_WORK, asked_fields, reading_of
 from services.cases.store import cases, identity
 
@@ -39,6 +40,7 @@ def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[An
     is_current = is_reported_now or case.row.status in {"draft", *BEING_HANDLED}
     found: dict[str, AnswerWarning] = {}
     for each in (
+        *_numbers(case, shown),
         *_against_cases(case, shown),
         *(_against_register(case, shown) if is_current else ()),
         *_readings(case, shown),
@@ -46,6 +48,12 @@ def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[An
     ):
         found.setdefault(each.field, each)
     return list(found.values())
+
+
+def _numbers(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
+    for field in (OLD_METER, NEW_METER):
+        if meter_key(number := str(shown.get(field, ""))) and number_fault(number):
+            yield warning(case.type, field, "meter_number_unclear", number)
 
 
 def _against_cases(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
@@ -84,12 +92,15 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     if old and meter_key(old) not in there and (others or meter_key(old) in in_use):
         yield warning(case.type, OLD_METER, "meter_unknown", old)
     only = others[0] if len(others) == 1 else None  # the number may be mistyped
-    meter, reading = there.get(meter_key(old), only), reading_of(shown, "old")
+    meter = next((each for each in ever_there if each.key == meter_key(old)), only)
+    reading = reading_of(shown, "old")
     if meter and reading is not None and (code := _compared(case, meter, reading)):
         yield warning(case.type, "old_meter_reading", code, f"{reading:.10g}")
     day = shown.get(DAY_OF_WORK)
-    if meter and meter.read_on and isinstance(day, str) and day < meter.read_on.isoformat():
-        yield warning(case.type, DAY_OF_WORK, "done_before_reading", day)
+    if meter and meter.read_on and isinstance(day, str):
+        earliest = meter.read_on - BOOKED_WITHIN if meter.removed_on else meter.read_on
+        if day < earliest.isoformat():
+            yield warning(case.type, DAY_OF_WORK, "done_before_reading", day)
 
 
 def _compared(case: GuardedCase, meter: Meter, reading: float) -> WarningCode | None:

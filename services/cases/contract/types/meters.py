@@ -78,6 +78,7 @@ METER_COLUMNS = ColumnSpec(
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),
             *("sisteavlesning", "avlesning", "nystand", "standm", "stand", "reading"),
         ],
+        "unit": ["maleenhet", "enhet", "unit"],
         "read_on": [
             "avlesningsdato",
             "avlesingsdato",

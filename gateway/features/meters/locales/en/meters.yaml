@@ -110,6 +110,7 @@ meters:
     reading: Reading
     read_on: Date of the reading
     removed_on: Date of removal
+    unit: Unit
     status: Status
 field:
   meter_unknown: The register does not have meter {value} at this address. Check the number.
@@ -120,6 +121,9 @@ field:
   meter_on_first_property: The case has several properties, but the meter is registered and billed at the first, {value}. Check that the meter is there.
   reading_unchecked: You have tried several readings for this meter, so we will check {value} after submission. Read it once more.
   meter_in_use: Meter {value} is already in use according to the register. Check the number.
+  meter_number_unclear: "\"{value}\" does not look like one meter number. Give one number, and report each meter separately."
+  meter_in_litres: The reading is in litres. Convert it to cubic metres.
+  meter_reading_zero: The register has another reading, so 0 counts as not read.
   meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
   meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?

@@ -110,6 +110,7 @@ meters:
     reading: Målerstand
     read_on: Avlest dato
     removed_on: Nedtatt dato
+    unit: Måleenhet
     status: Status
 field:
   meter_unknown: Måler {value} står ikke på denne adressen i registeret. Sjekk nummeret.
@@ -120,6 +121,9 @@ field:
   meter_on_first_property: Saken har flere eiendommer, men måleren føres og faktureres på den første, {value}. Sjekk at måleren står der.
   reading_unchecked: Dere har prøvd flere tall for denne måleren, så vi sjekker {value} etter innsending. Les av en gang til.
   meter_in_use: Måler {value} er allerede i bruk ifølge registeret. Sjekk nummeret.
+  meter_number_unclear: «{value}» ser ikke ut som ett målernummer. Oppgi ett nummer, og meld hver måler for seg.
+  meter_in_litres: Standen er i liter. Regn den om til kubikkmeter.
+  meter_reading_zero: Registeret har en annen stand, så 0 regnes som ikke avlest.
   meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
   meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?

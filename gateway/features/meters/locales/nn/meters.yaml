@@ -110,6 +110,7 @@ meters:
     reading: Målarstand
     read_on: Avlesen dato
     removed_on: Nedteken dato
+    unit: Måleeining
     status: Status
 field:
   meter_unknown: Målar {value} står ikkje på denne adressa i registeret. Sjekk nummeret.
@@ -120,6 +121,9 @@ field:
   meter_on_first_property: Saka har fleire eigedomar, men målaren blir ført og fakturert på den første, {value}. Sjekk at målaren står der.
   reading_unchecked: De har prøvd fleire tal for denne målaren, så vi sjekkar {value} etter innsending. Les av ein gong til.
   meter_in_use: Målar {value} er alt i bruk ifølgje registeret. Sjekk nummeret.
+  meter_number_unclear: «{value}» ser ikkje ut som eitt målarnummer. Oppgi eitt nummer, og meld kvar målar for seg.
+  meter_in_litres: Standen er i liter. Rekn han om til kubikkmeter.
+  meter_reading_zero: Registeret har ein annan stand, så 0 blir rekna som ikkje avlesen.
   meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
   meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from itertools import islice
@@ -34,6 +35,8 @@ from services.chassis.tables.numbers import decimal_mark, unambiguous
 from services.identity.contract.errors import UnreadableFile
 
 MAX_LISTED = 2000
+_UNIT = re.compile(r"\b(?:h?l|ltr|lit(?:er|re)s?|dm[3³]|[km]wh)\b", re.IGNORECASE)
+"""A unit other than cubic metres, in a header such as `Stand (liter)`."""
 Rows = dict[int, dict[str, str]]
 
 
@@ -100,6 +103,8 @@ def read_meter_file(content: bytes, options: TableOptions, language: Language) -
             **explained_facts(problem.facts, layout, "meters.column.", language)
         ) from None
     mapped = {line: columns.dated_values(cells, table.header, "read_on") for line, cells in rows}
+    if (at := columns.mapping.get("reading")) and (unit := _UNIT.search(table.header[at - 1])):
+        mapped = {line: cells | {"unit": unit[0]} for line, cells in mapped.items()}
     mark = decimal_mark(each["reading"] for each in mapped.values() if "reading" in each)
     return MeterFile(layout, list(_in_batches(mapped)), mark)
 

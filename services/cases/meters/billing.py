@@ -14,7 +14,7 @@ from services.cases.contract.types.meters import MeterSwapView, meter_key
 from services.cases.domain.deadlines import local_day
 from services.cases.meters import register
 from services.cases.meters.model import MeterFact, MeterJob, MeterSwap
-from services.cases.meters.rules import Fact, Place, derive
+from services.cases.meters.rules import Fact, Place, derive, street_of
 from services.cases.model import Case
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -43,7 +43,7 @@ def set_line(
     job.line, job.repeats = line, ""
     _bill(work, row, job, even_if_repeated=even_if_repeated)
     if before:
-        _release_repeats(work, row, before)
+        _release_repeats(work, row, None if line else before)
 
 
 def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = False) -> None:
@@ -93,13 +93,13 @@ def reversed_facts(work: Work) -> dict[str, list[Fact]]:
     return facts
 
 
-def _release_repeats(work: Work, row: Case, withdrawn: MeterSwapView) -> None:
-    """Bill a repeat of a withdrawn line. One that differs or was dismissed is listed instead."""
+def _release_repeats(work: Work, row: Case, undone: MeterSwapView | None) -> None:
+    """List the jobs that no longer repeat a line. One that is identical to `undone` is billed."""
     held = _JOBS.where(MeterJob.utility == row.utility, MeterJob.repeats == row.number)
     for other_row, job in work.session.execute(held).all():
         if job.line and (billed := _find_billed(work.session, other_row, job.line)):
             job.repeats = billed
-        elif job.line and job.is_waiting and _content(job.line) == _content(withdrawn):
+        elif job.line and job.is_waiting and undone and _content(job.line) == _content(undone):
             _bill(work, other_row, job)
         else:
             job.line, job.repeats, job.is_waiting = None, "", True
@@ -116,15 +116,14 @@ def _find_billed(session: Session, row: Case, line: MeterSwapView) -> str:
 
 
 def _repeats(line: MeterSwapView, other: MeterSwapView) -> bool:
-    """Return whether both meters are the same, or one is, on the same plot at about that time.
+    """Return whether both meters are the same, or one is, on the same plot.
 
-    A removal or return without a new meter repeats another removal there at any time.
+    The same new meter counts only at about the same time, since a meter may be used again.
     """
     same = [
         bool(own) and own == its for own, its in zip(_meters(line), _meters(other), strict=True)
     ]
-    only_removes = not (line.new_number and other.new_number)
-    is_near = only_removes or abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
+    is_near = same[0] or abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
     return all(same) or (any(same) and is_near and line.property.plot == other.property.plot)
 
 
@@ -133,7 +132,8 @@ def _meters(line: MeterSwapView) -> tuple[str, str]:
 
 
 def _content(line: MeterSwapView) -> tuple[object, ...]:
-    return *_meters(line), line.old_reading, line.new_reading or 0, line.done_on
+    place = line.property.key, street_of(line.property.address)
+    return *_meters(line), line.old_reading, line.new_reading or 0, line.done_on, *place
 
 
 def _append(work: Work, row: Case, line: MeterSwapView) -> None:

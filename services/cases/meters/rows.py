@@ -38,7 +38,7 @@ _IN_USE = (
 )
 _TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}")
 _NOTHING = frozenset({"-", "\N{EN DASH}", "NULL", "null", "#N/A", "#I/T", "N/A", "n/a"})
-_LITRES = ("l", "ltr", "liter", "litre", "litres", "dm3", "dm³")
+_CUBIC_METRES = re.compile(r"(?:m\^?[3³]|[kc]bm|kubikk?\w{0,8}|cubic met\w{2,3})\.?", re.IGNORECASE)
 
 
 def number_fault(number: str) -> str:
@@ -67,8 +67,8 @@ class RowReader:
         number = _whole(" ".join(row.get("number", "").split()).lstrip("'"))
         if code := number_fault(number):
             _refuse("number", code)
-        if row.get("unit", "").lower() in _LITRES:
-            _refuse("unit", "meter_in_litres")
+        if "unit" in row and "reading" in row and not _CUBIC_METRES.fullmatch(row["unit"]):
+            _refuse("unit", "meter_unit_unknown", value=row["unit"][:MAX_NUMBER])
         place, reading = self._place(row), self._reading(row.get("reading", ""))
         read_on, removed_on = self._day(row, "read_on"), self._day(row, "removed_on")
         if read_on and removed_on and read_on > removed_on + timedelta(days=366):

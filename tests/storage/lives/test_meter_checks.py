@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from gateway.features.meters.meter_file import read_meter_file
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.endings import ReopenNotice
 from services.cases.contract.operations.meters import ReportMeterWork
-from tests.storage.lives.other_cases import days
+from services.chassis.messages.tables import TableOptions
+from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, billed, on_paper, waiting
-from tests.storage.lives.test_meter_register import register, upload
+from tests.storage.lives.test_meter_register import register
 from tests.storage.lives.test_meters import ROW, doubts, load
 
 
@@ -56,9 +59,41 @@ def test_a_round_without_an_answer_changes_no_meter(life, reading):
     assert counts == ({"ignored": 2} if reading == "0" else {"ignored": 1, "unchanged": 1})
 
 
-def test_a_reading_in_litres_is_refused(life):
-    rows = "Målernr;Adresse;Stand;Enhet\n1;Lia 1;123000;liter\n2;Lia 2;123;m3\n"
-    [line] = upload(life, rows.encode())["lines"]
+@pytest.mark.parametrize(
+    ("header", "cells", "is_refused"),
+    [
+        *(("Stand;Enhet", f"123;{unit}", True) for unit in ("liter", "ltr.", "hl", "kWh")),
+        *(("Stand;Enhet", f"123;{unit}", False) for unit in ("", "m3", "M³", "kbm.")),
+        ("Stand;Enhet", ";liter", False),
+        ("Stand (liter);Merke", "123;A", True),
+        ("Volum [l];Merke", "123;A", True),
+        ("Volum [m3];Merke", "123;A", False),
+    ],
+)
+def test_a_reading_in_another_unit_than_cubic_metres_is_refused(life, header, cells, is_refused):
+    content = f"Målernr;Adresse;{header}\n1;Lia 1;{cells}\n".encode()
+    [rows] = read_meter_file(content, TableOptions(mapping={"reading": 3}), "nb").batches
 
-    assert (line["line"], list(register(life))) == (2, ["2"])
-    assert "kubikkmeter" in line["problems"][0]["message"]
+    assert load(life, *rows.values()) == {"refused" if is_refused else "new": 1}
+
+
+@pytest.mark.parametrize("address", ["Storgata 3", "Storgata 1, H0201"])
+@pytest.mark.parametrize("is_corrected", [False, True])
+def test_a_repeat_at_another_place_is_never_billed_unasked(life, address, is_corrected):
+    first = accept(life, on_paper(life, properties=[PLACE | {"address": "Storgata 1, H0101"}]))
+    elsewhere = PLACE | {"address": address} | ({} if "H0" in address else {"bnr": 7})
+    second = accept(life, on_paper(life, properties=[elsewhere]))
+    life.others.call(
+        ReportMeterWork(case_id=first.case_id, new_meter_number="1002", sure=True)
+        if is_corrected
+        else ReopenNotice(case_id=first.case_id, reason="Sjekkes")
+    )
+
+    assert (billed(life, second), waiting(life)) == ([], {second.number: []})
+
+
+def test_a_meter_that_is_replaced_again_months_later_is_held_for_staff(life):
+    accept(life, on_paper(life, ago=86))
+    second = accept(life, on_paper(life, new="1002"))
+
+    assert (billed(life, second), waiting(life)) == ([], {second.number: []})

@@ -122,7 +122,7 @@ field:
   reading_unchecked: You have tried several readings for this meter, so we will check {value} after submission. Read it once more.
   meter_in_use: Meter {value} is already in use according to the register. Check the number.
   meter_number_unclear: "\"{value}\" does not look like one meter number. Give one number, and report each meter separately."
-  meter_in_litres: The reading is in litres. Convert it to cubic metres.
+  meter_unit_unknown: "\"{value}\" is not cubic metres. Convert the reading, or leave the column out if it is not about the reading."
   meter_reading_zero: The register has another reading, so 0 counts as not read.
   meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
   meter_columns_differ: Differs from the address or the cadastral number in the same row.

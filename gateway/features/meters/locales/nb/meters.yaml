@@ -122,7 +122,7 @@ field:
   reading_unchecked: Dere har prøvd flere tall for denne måleren, så vi sjekker {value} etter innsending. Les av en gang til.
   meter_in_use: Måler {value} er allerede i bruk ifølge registeret. Sjekk nummeret.
   meter_number_unclear: «{value}» ser ikke ut som ett målernummer. Oppgi ett nummer, og meld hver måler for seg.
-  meter_in_litres: Standen er i liter. Regn den om til kubikkmeter.
+  meter_unit_unknown: «{value}» er ikke kubikkmeter. Regn om standen, eller velg bort kolonnen hvis den ikke gjelder standen.
   meter_reading_zero: Registeret har en annen stand, så 0 regnes som ikke avlest.
   meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.

@@ -122,7 +122,7 @@ field:
   reading_unchecked: De har prøvd fleire tal for denne målaren, så vi sjekkar {value} etter innsending. Les av ein gong til.
   meter_in_use: Målar {value} er alt i bruk ifølgje registeret. Sjekk nummeret.
   meter_number_unclear: «{value}» ser ikkje ut som eitt målarnummer. Oppgi eitt nummer, og meld kvar målar for seg.
-  meter_in_litres: Standen er i liter. Rekn han om til kubikkmeter.
+  meter_unit_unknown: «{value}» er ikkje kubikkmeter. Rekn om standen, eller vel bort kolonnen om han ikkje gjeld standen.
   meter_reading_zero: Registeret har ein annan stand, så 0 blir rekna som ikkje avlesen.
   meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.

@@ -15,6 +15,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway.numbers import AmbiguousNumber
 from services.chassis.norway.places import CadastralNumber, parse, with_flat
 from services.chassis.tables import folded
+from services.chassis.tables.columns import EMPTY
 from services.chassis.tables.dates import is_stand_in, read_date
 from services.chassis.tables.numbers import read_number
 
@@ -37,7 +38,7 @@ _IN_USE = (
     "true",
 )
 _TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}")
-_NOTHING = frozenset({"-", "\N{EN DASH}", "NULL", "null", "#N/A", "#I/T", "N/A", "n/a"})
+_NOTHING = EMPTY | {"-", "\N{EN DASH}"}
 _CUBIC_METRES = re.compile(r"(?:m\^?[3³]|[kc]bm|kubikk?\w{0,8}|cubic met\w{2,3})\.?", re.IGNORECASE)
 
 

@@ -89,7 +89,8 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     others = [each for each in there.values() if is_complete and each.key != meter_key(new)]
     if meter_key(new) in in_use:
         yield warning(case.type, NEW_METER, "meter_in_use", new)
-    if old and meter_key(old) not in there and (others or meter_key(old) in in_use):
+    expected = {each.key for each in ever_there} if returns_old_meter(shown) else there
+    if old and meter_key(old) not in expected and (others or meter_key(old) in in_use):
         yield warning(case.type, OLD_METER, "meter_unknown", old)
     only = others[0] if len(others) == 1 else None  # the number may be mistyped
     meter = next((each for each in ever_there if each.key == meter_key(old)), only)

@@ -13,6 +13,8 @@ from services.chassis.messages.tables import ColumnSpec
 from services.chassis.tables.dates import find_month_first, read_date
 from services.chassis.tables.errors import NoTable
 
+EMPTY = frozenset({"", "NULL", "null", "(null)", "\\N", "#N/A", "#I/T", "N/A", "n/a"})
+"""What databases and spreadsheets export for a cell without a value."""
 _PERIOD = re.compile(r"\d[\d./-]*\d")
 _FOLD = str.maketrans({"ø": "o", "å": "a", "æ": "ae"})
 
@@ -77,7 +79,7 @@ class Columns:
 
 
 def _cells(row: Sequence[str], columns: Mapping[str, int]) -> dict[str, str]:
-    return {field: row[n - 1] for field, n in columns.items() if n <= len(row) and row[n - 1]}
+    return {x: row[n - 1] for x, n in columns.items() if n <= len(row) and row[n - 1] not in EMPTY}
 
 
 def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, int]) -> Columns:

@@ -97,3 +97,19 @@ def test_a_meter_that_is_replaced_again_months_later_is_held_for_staff(life):
     second = accept(life, on_paper(life, new="1002"))
 
     assert (billed(life, second), waiting(life)) == ([], {second.number: []})
+
+
+@pytest.mark.parametrize("nothing", ["NULL", "#N/A", "-"])
+def test_a_year_without_a_value_gives_the_year_before(nothing):
+    header = "Målernr;Adresse;Stand 2025;Dato 2025;Stand 2026;Dato 2026"
+    content = f"{header}\n1;Lia 1;900;31.12.2025;{nothing};{nothing}\n".encode()
+    [rows] = read_meter_file(content, TableOptions(), "nb").batches
+
+    assert (rows[2]["reading"], rows[2]["read_on"]) == ("900", "31.12.2025")
+
+
+def test_a_meter_that_is_handed_in_after_its_swap_is_not_called_unknown(life):
+    load(life, ROW)
+    accept(life, on_paper(life))
+
+    assert doubts(life, "1000", 600, meter_work="hand_in") == []

@@ -51,7 +51,7 @@ from services.cases.model import Case
 from services.cases.store import identity, zones
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
-from services.chassis.messages import InvalidRequest, Nothing
+from services.chassis.messages import FieldError, InvalidRequest, Nothing
 from services.chassis.tables.numbers import decimal_mark
 
 MAX_LOOKUPS, LOOKUP_WINDOW = 100, timedelta(hours=24)
@@ -79,7 +79,9 @@ def correct_meter(request: CorrectMeter, work: Work) -> MeterHistory:
     batch = Import(work, reader, {1: request.model_dump()})
     for row in (*batch.outcome.refused, *batch.outcome.ignored):
         whole = {"field": "gnr"} if row.problems[0].field not in type(request).model_fields else {}
-        raise InvalidRequest(errors=[row.problems[0].model_copy(update=whole)])
+        advice = [FieldError(field="number", code="meter_correction_outweighed")]
+        errors = [row.problems[0].model_copy(update=whole)]
+        raise InvalidRequest(errors=errors if batch.outcome.refused else errors + advice)
     batch.store()
     work.record(
         "meter_corrected", chain=f"utility:{work.actor.utility}", facts={"meter": request.number}

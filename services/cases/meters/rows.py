@@ -24,6 +24,8 @@ _ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+|\d[.,]\d+E\d+", re.IGNORECASE)
 """A long number that a spreadsheet has turned into scientific notation."""
 _WHOLE = re.compile(r"(\d{1,40})(?:[.,]00?)?")
 _HYPHENATED = re.compile(r"\d{1,5} ?- ?\d{1,5}")
+_SERIAL, _SERIAL_EPOCH = re.compile(r"[34]\d{4}(?:[.,]\d{1,15})?"), date(1899, 12, 30)
+"""A spreadsheet's date from 1982 to 2036, in a cell without a date format."""
 _POST_BOX = ("postboks", "pb", "boks")
 _IN_USE = (
     "aktiv",
@@ -113,6 +115,8 @@ class RowReader:
 def _date_in(written: str) -> tuple[bool, date | None]:
     if not written or is_stand_in(written):
         return True, None
+    if _SERIAL.fullmatch(written):
+        return True, _SERIAL_EPOCH + timedelta(days=int(written[:5]))
     day = read_date(written)
     return day is not None, day
 

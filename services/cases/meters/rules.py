@@ -115,8 +115,8 @@ def derive(facts: Sequence[Fact]) -> Meter:
 
     That order only decides between imported rows that their dates do not tell apart.
     """
-    if len(facts) == 1:  # as most are, so an import is much faster with this
-        [x] = facts
+    if all(map(_is_next_reading, facts, facts[1:])):  # as for most, so an import is much faster
+        x = facts[-1]
         read_on = None if x.reading is None else x.read_on
         return Meter(
             x.key,
@@ -134,6 +134,13 @@ def derive(facts: Sequence[Fact]) -> Meter:
     reading, read_on = _last_reading(counted, facts, _last_undated(facts, meter))
     is_imported = not all(each.is_from_case for each in facts)
     return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
+
+
+def _is_next_reading(earlier: Fact, row: Fact) -> bool:
+    """Return whether an imported row only gives a meter in use a later reading."""
+    is_same = earlier[:4] == row[:4] and not (earlier.removed_on or row.removed_on)
+    is_later = row.reading and earlier.read_on and row.read_on and earlier.read_on < row.read_on
+    return is_same and row.kind == "imported" and bool(is_later)
 
 
 def _state(facts: Sequence[Fact]) -> tuple[Meter, list[Fact]]:

@@ -92,6 +92,8 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     expected = {each.key for each in ever_there} if returns_old_meter(shown) else there
     if old and meter_key(old) not in expected and (others or meter_key(old) in in_use):
         yield warning(case.type, OLD_METER, "meter_unknown", old)
+    if new and others and OLD_METER not in asked_fields(case):
+        yield warning(case.type, NEW_METER, "meter_exists", new)
     only = others[0] if len(others) == 1 else None  # the number may be mistyped
     meter = next((each for each in ever_there if each.key == meter_key(old)), only)
     reading = reading_of(shown, "old")

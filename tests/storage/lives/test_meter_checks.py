@@ -7,7 +7,7 @@ import pytest
 from gateway.features.meters.meter_file import read_meter_file
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.endings import ReopenNotice
-from services.cases.contract.operations.meters import ReportMeterWork
+from services.cases.contract.operations.meters import CorrectMeter, ReportMeterWork
 from services.chassis.messages.tables import TableOptions
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, billed, on_paper, waiting
@@ -113,3 +113,30 @@ def test_a_meter_that_is_handed_in_after_its_swap_is_not_called_unknown(life):
     accept(life, on_paper(life))
 
     assert doubts(life, "1000", 600, meter_work="hand_in") == []
+
+
+@pytest.mark.parametrize(
+    ("address", "codes"),
+    [("Storgata 1", ["meter_exists"]), ("Storgata 1, H0201", []), ("Lia 1", [])],
+)
+def test_a_first_fitting_is_questioned_where_a_meter_is_in_use(life, address, codes):
+    load(life, ROW | {"flat": "H0101"})
+    fitting = {"meter_work": "new", "new_meter_number": "1001"}
+
+    assert doubts(life, None, None, properties=[PLACE | {"address": address}], **fitting) == codes
+
+
+def test_a_date_that_a_spreadsheet_left_as_a_number_is_read(life):
+    assert load(life, ROW | {"read_on": "46022"}, ROW | {"number": "2", "read_on": "2025"}) == {
+        "new": 1,
+        "refused": 1,
+    }
+    assert str(register(life)["1000"].read_on) == "2025-12-31"
+
+
+def test_a_correction_that_a_case_outweighs_says_what_to_do(life):
+    accept(life, on_paper(life))
+
+    with pytest.raises(RemoteRefusal) as refusal:
+        life.call("staff", CorrectMeter(number="1001", address="Storgata 1B"))
+    assert "meter_correction_outweighed" in [each.code for each in refusal.value.errors]

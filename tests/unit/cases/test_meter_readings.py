@@ -80,3 +80,11 @@ def test_only_a_correction_removes_a_section():
 @given(kind=st.sampled_from(["imported", "corrected"]), day=DAYS)
 def test_a_reading_without_a_date_does_not_block_a_row_after_it(kind, day):
     assert derive([fact("imported", 15000), fact(kind, 1520, day)]).reading == 1520
+
+
+@given(rows=st.lists(st.tuples(st.sampled_from([0, 100, 900]), DAYS), min_size=1, max_size=4))
+def test_of_plain_readings_the_latest_counts_unless_it_is_zero(rows):
+    meter = derive([fact("imported", *each) for each in rows])
+
+    counted = [each for each in rows if each[0]] or rows
+    assert (meter.reading, meter.read_on) == sorted(counted, key=lambda each: each[1])[-1]

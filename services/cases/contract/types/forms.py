@@ -27,6 +27,7 @@ WarningCode = Literal[
     "off_property",
     "meter_unknown",
     "meter_in_use",
+    "meter_exists",
     "meter_number_unclear",
     "reading_too_low",
     "reading_too_high",

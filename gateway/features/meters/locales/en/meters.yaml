@@ -124,6 +124,8 @@ field:
   meter_number_unclear: "\"{value}\" does not look like one meter number. Give one number, and report each meter separately."
   meter_unit_unknown: "\"{value}\" is not cubic metres. Convert the reading, or leave the column out if it is not about the reading."
   meter_reading_zero: The register has another reading, so 0 counts as not read.
+  meter_exists: The register already has a meter at this address. If {value} replaces it, report a swap.
+  meter_correction_outweighed: Give the correction a later date, delete the wrong row in the history, or correct the case that reported the meter.
   meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
   meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?
@@ -143,7 +145,7 @@ field:
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.
   meter_place_missing: Enter an address, or both gnr. and bnr. as numbers.
-  meter_date_invalid: "Enter the date like this: 31.12.2025. In a spreadsheet, format the cell as a date."
+  meter_date_invalid: "Enter the date like this: 31.12.2025."
 timeline:
   report_meter_work: Meter number or reading added or corrected
   dismiss_meter_job: The meter job is not for billing

@@ -124,6 +124,8 @@ field:
   meter_number_unclear: «{value}» ser ikke ut som ett målernummer. Oppgi ett nummer, og meld hver måler for seg.
   meter_unit_unknown: «{value}» er ikke kubikkmeter. Regn om standen, eller velg bort kolonnen hvis den ikke gjelder standen.
   meter_reading_zero: Registeret har en annen stand, så 0 regnes som ikke avlest.
+  meter_exists: Registeret har allerede en måler på denne adressen. Hvis {value} erstatter den, meld det som et bytte.
+  meter_correction_outweighed: Gi rettelsen en senere dato, slett den gale raden i historikken, eller rett saken som meldte måleren.
   meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
   meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?
@@ -143,7 +145,7 @@ field:
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.
   meter_place_missing: Skriv en adresse, eller både gnr. og bnr. som tall.
-  meter_date_invalid: "Skriv datoen slik: 31.12.2025. I et regneark må cellen ha datoformat."
+  meter_date_invalid: "Skriv datoen slik: 31.12.2025."
 timeline:
   report_meter_work: Målernummer eller stand er lagt til eller rettet
   dismiss_meter_job: Målerjobben skal ikke til fakturering

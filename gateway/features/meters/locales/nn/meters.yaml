@@ -124,6 +124,8 @@ field:
   meter_number_unclear: «{value}» ser ikkje ut som eitt målarnummer. Oppgi eitt nummer, og meld kvar målar for seg.
   meter_unit_unknown: «{value}» er ikkje kubikkmeter. Rekn om standen, eller vel bort kolonnen om han ikkje gjeld standen.
   meter_reading_zero: Registeret har ein annan stand, så 0 blir rekna som ikkje avlesen.
+  meter_exists: Registeret har alt ein målar på denne adressa. Om {value} erstattar han, meld det som eit byte.
+  meter_correction_outweighed: Gi rettinga ein seinare dato, slett den gale rada i historikken, eller rett saka som melde målaren.
   meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
   meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?
@@ -143,7 +145,7 @@ field:
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.
   meter_place_missing: Skriv ei adresse, eller både gnr. og bnr. som tal.
-  meter_date_invalid: "Skriv datoen slik: 31.12.2025. I eit rekneark må cella ha datoformat."
+  meter_date_invalid: "Skriv datoen slik: 31.12.2025."
 timeline:
   report_meter_work: Målarnummer eller stand er lagt til eller retta
   dismiss_meter_job: Målarjobben skal ikkje til fakturering

@@ -60,6 +60,7 @@ def view(case: GuardedCase) -> MeterWork | None:
         missing=job.missing if job else missing,
         is_waiting=bool(job and job.is_waiting),
         repeats=job.repeats if job and not case.by_firm else "",
+        is_doubted=bool(swaps.DOUBTED.get(row)) and not case.by_firm,
     )
 
 
@@ -92,6 +93,8 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     if is_new_day and has_reading and swaps.form_has_day(case):  # reopening deletes the job
         answers[swaps.DAY_OF_WORK] = done_on.isoformat()
     rows = _answer(case, answers, sure=request.sure)
+    if allowed.is_doubted:
+        swaps.DOUBTED.set(row, None)
     if "old_meter_reading" in given and (job or row.completed_on):
         if swaps.needs_reading(case, row.completed_on) and not rows:
             rows.append(records.row(FINAL_READING, f"{given['old_meter_reading']:.10g}"))
@@ -140,12 +143,12 @@ def _answer(case: LockedCase, answers: dict[str, Any], *, sure: bool) -> list[re
         has_old, has_new = OLD_METER in answers, NEW_METER in answers
         kind = {swaps.KIND: "replace" if has_old and has_new else "remove" if has_old else "new"}
     case.set_form(case.type.visible(before | case.type.normalise(kind) | changed))
-    doubts = [
-        x for x in about_meters(case, is_reported_now=True) if x.field in changed and not sure
-    ]
-    if doubts:
+    doubts = [x for x in about_meters(case, is_reported_now=True) if x.field in changed]
+    if doubts and not sure:
         errors = [FieldError(field="sure", code=x.code, facts={"value": x.value}) for x in doubts]
         raise InvalidRequest(errors=errors)
+    if doubts and case.by_firm:
+        swaps.DOUBTED.set(row, swaps.Doubted())
     submissions.add(case.work, row, corrects=not case.by_firm)
     if row.withheld and row.withheld.answers:
         row.withheld = row.withheld.with_answers(changed)

@@ -102,7 +102,9 @@ class RowReader:
             _refuse("reading", "number_ambiguous")
         except ValueError:
             _refuse("reading", "number_invalid")
-        return value if 0 <= value < MAX_READING else _refuse("reading", "number_invalid")
+        if value < 0:
+            _refuse("reading", "meter_reading_negative")
+        return value if value < MAX_READING else _refuse("reading", "number_invalid")
 
     def _day(self, row: Mapping[str, str], field: str) -> date | None:
         is_date, day = _date_in(row.get(field, ""))

@@ -41,6 +41,13 @@ CONFIRMED = PluginData("meters", MeterData)
 """Set once the old meter's reading has been given after the work."""
 
 
+class Doubted(BaseModel):
+    """The firm has confirmed a warning after acceptance, and staff have not checked it."""
+
+
+DOUBTED = PluginData("meter_doubt", Doubted)
+
+
 def asked_fields(case: GuardedCase) -> list[MeterWorkField]:
     """Return the fields about a meter that the case fits or removes. This runs no query."""
     fields = case.type.fields
@@ -134,7 +141,7 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
     job.missing = [*missing_answers(case), *(() if job.done_on else ("done_on",))]
     if needs_reading(case, job.done_on) and "old_meter_reading" not in job.missing:
         job.missing = ["old_meter_reading", *job.missing]
-    job.is_waiting = bool(job.missing or not places)
+    job.is_waiting = bool(job.missing or not places or DOUBTED.get(case.row))
     if job.done_on and not job.is_waiting:
         line = MeterSwapView(
             swap_id=new_id(),

@@ -20,7 +20,7 @@ from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import register, reports, store
 from services.cases.meters.rows import number_fault
 from services.cases.meters.rules import BOOKED_WITHIN, Meter, Place, highest_plausible
-from services.cases.meters.swaps import DAY_OF_WORK, asked_fields, reading_of
+from services.cases.meters.swaps import DAY_OF_WORK, DOUBTED, asked_fields, reading_of
 from services.cases.store import cases, identity
 
 MOST_ON_DIAL = 99_999
@@ -32,12 +32,14 @@ _SMALL_SIZES = (None, "dn20", "dn25")
 def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[AnswerWarning]:
     """Return every doubt about the meters at once, with at most one for each field.
 
-    The register changes, so an accepted case is compared with it only when it reports something.
+    The register changes, so an accepted case is compared with it only when it reports something,
+    and until staff have checked a doubt about that.
     """
     if case.row.form.keys().isdisjoint((OLD_METER, NEW_METER)):
         return []
     shown = case.type.visible(case.row.form)
     is_current = is_reported_now or case.row.status in {"draft", *BEING_HANDLED}
+    is_current |= bool(DOUBTED.get(case.row))
     found: dict[str, AnswerWarning] = {}
     for each in (
         *_numbers(case, shown),

@@ -6,12 +6,18 @@ import pytest
 
 from gateway.features.meters.meter_file import read_meter_file
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    DeliverCompletion,
+    DeliverItem,
+)
 from services.cases.contract.operations.endings import ReopenNotice
 from services.cases.contract.operations.meters import CorrectMeter, ReportMeterWork
 from services.chassis.messages.tables import TableOptions
+from tests.storage.cases.meter_forms import swap
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, billed, on_paper, waiting
-from tests.storage.lives.test_meter_register import register
+from tests.storage.lives.test_meter_register import register, upload
 from tests.storage.lives.test_meters import ROW, doubts, load
 
 
@@ -140,3 +146,34 @@ def test_a_correction_that_a_case_outweighs_says_what_to_do(life):
     with pytest.raises(RemoteRefusal) as refusal:
         life.call("staff", CorrectMeter(number="1001", address="Storgata 1B"))
     assert "meter_correction_outweighed" in [each.code for each in refusal.value.errors]
+
+
+@pytest.mark.parametrize("closes_first", [True, False])
+def test_a_doubt_that_the_firm_confirms_after_acceptance_waits_for_staff(life, closes_first):
+    load(life, ROW)
+    answers = swap("1000", "1001", properties=[PLACE]) | {"old_meter_reading": 600}
+    answers.pop("fitted_on", None)
+    case = accept(life, life.town.submit("VMAL", **answers))
+    on = {"case_id": case.case_id}
+    photo = life.town.upload("måler.pdf", case_id=case.case_id)
+    steps = [
+        (DeliverItem(**on, item="meter_photo", document_ids=[photo]), "a"),
+        (DeliverCompletion(**on), "a"),
+        (ReportMeterWork(**on, old_meter_reading=60, sure=True), "a"),
+    ]
+    steps.insert(2 if closes_first else 3, (ApproveDocumentation(**on, sure=True),))
+    for step in steps:
+        life.others.call(*step)
+
+    assert (billed(life, case), list(waiting(life))) == ([], [case.number])
+    page = life.town.shown(f"/saker/{case.case_id}")
+    assert "60 er lavere enn forrige avlesning" in page
+    assert "Foretaket har bekreftet" in page
+    life.others.call(ReportMeterWork(**on))
+    assert ([x.old_reading for x in billed(life, case)], waiting(life)) == ([60], {})
+
+
+def test_a_negative_reading_is_called_negative(life):
+    [line] = upload(life, "Målernr;Adresse;Stand\n1;Lia 1;-5\n".encode())["lines"]
+
+    assert "negativ" in line["problems"][0]["message"]

@@ -217,6 +217,8 @@ class MeterWork(Message):
     """Whether the job is finished, and on the list of those that billing lacks."""
     repeats: str = ""
     """For staff, the number of the case that has billed the same job, if any."""
+    is_doubted: bool = False
+    """For staff, whether the firm has confirmed a warning since acceptance. Saving accepts it."""
 
 
 class WaitingMeterJob(Message):

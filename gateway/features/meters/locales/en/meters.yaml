@@ -38,6 +38,7 @@ meters:
   not_exported: Not in any file
   repeats: The same meter as in {number}
   repeat_released: The job repeated another, which was later undone or corrected. Save if this one is to be billed.
+  doubted: The firm has confirmed a number or a reading that looks wrong. Check the details, and save.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
@@ -126,6 +127,7 @@ field:
   meter_reading_zero: The register has another reading, so 0 counts as not read.
   meter_exists: The register already has a meter at this address. If {value} replaces it, report a swap.
   meter_correction_outweighed: Give the correction a later date, delete the wrong row in the history, or correct the case that reported the meter.
+  meter_reading_negative: A reading cannot be negative.
   meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
   meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?

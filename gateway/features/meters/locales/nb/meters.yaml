@@ -38,6 +38,7 @@ meters:
   not_exported: Er ikke med i noen fil
   repeats: Samme måler som i {number}
   repeat_released: Jobben gjentok en annen, som siden ble angret eller rettet. Lagre hvis denne skal faktureres.
+  doubted: Foretaket har bekreftet et nummer eller en avlesning som ser feil ut. Kontroller opplysningene, og lagre.
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
@@ -126,6 +127,7 @@ field:
   meter_reading_zero: Registeret har en annen stand, så 0 regnes som ikke avlest.
   meter_exists: Registeret har allerede en måler på denne adressen. Hvis {value} erstatter den, meld det som et bytte.
   meter_correction_outweighed: Gi rettelsen en senere dato, slett den gale raden i historikken, eller rett saken som meldte måleren.
+  meter_reading_negative: Standen kan ikke være negativ.
   meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
   meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?

@@ -38,6 +38,7 @@ meters:
   not_exported: Er ikkje med i noka fil
   repeats: Same målar som i {number}
   repeat_released: Jobben gjentok ein annan, som sidan vart angra eller retta. Lagre om denne skal fakturerast.
+  doubted: Føretaket har stadfesta eit nummer eller ei avlesing som ser feil ut. Kontroller opplysningane, og lagre.
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
@@ -126,6 +127,7 @@ field:
   meter_reading_zero: Registeret har ein annan stand, så 0 blir rekna som ikkje avlesen.
   meter_exists: Registeret har alt ein målar på denne adressa. Om {value} erstattar han, meld det som eit byte.
   meter_correction_outweighed: Gi rettinga ein seinare dato, slett den gale rada i historikken, eller rett saka som melde målaren.
+  meter_reading_negative: Standen kan ikkje vere negativ.
   meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
   meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?

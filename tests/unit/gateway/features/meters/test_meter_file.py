@@ -77,7 +77,7 @@ def test_a_variant_gives_the_same_meter(name):
         ("ukjent;Vei 1", "meter_number_invalid"),
         ("1;;164", "meter_place_missing"),
         ("1;Vei 1;;;20.311", "number_ambiguous"),
-        ("1;Vei 1;;;-5", "number_invalid"),
+        ("1;Vei 1;;;-5", "meter_reading_negative"),
         ("1;Vei 1;;;5;i fjor", "meter_date_invalid"),
     ],
 )

@@ -53,13 +53,12 @@ def view(case: GuardedCase) -> MeterWork | None:
     given = swaps.CONFIRMED.get(row)
     return MeterWork(
         values=values,
-        returned_reading=given.returned_reading
-        if given and not (case.by_firm and row.withheld)
-        else None,
+        returned_reading=given.returned_reading if given and not case.by_firm else None,
         version=version_of(dict(values.items())),
         missing=job.missing if job else missing,
         is_waiting=bool(job and job.is_waiting),
         repeats=job.repeats if job and not case.by_firm else "",
+        has_line=bool(job and job.is_billed),
         is_doubted=bool(swaps.DOUBTED.get(row)) and not case.by_firm,
     )
 
@@ -71,7 +70,8 @@ def _asked_of_firm(
     if access.access_level_of(row, actor) != "applicant" or not actor.has(*FIRM_WRITERS):
         return []
     wanted = {*swaps.NEW} if NEW_METER in missing else set()
-    if row.completed_on and swaps.needs_reading(case, row.completed_on):
+    is_given = swaps.CONFIRMED.get(row)  # staff choose if the return contradicts it
+    if row.completed_on and not is_given and swaps.needs_reading(case, row.completed_on):
         wanted.add("old_meter_reading")
     return [name for name in asked if name in wanted]
 

@@ -85,6 +85,10 @@ class MeterJob(Base):
     is_waiting: Mapped[bool]
     """Whether billing lacks a complete line, and staff have not said that it needs none."""
 
+    @property
+    def is_billed(self) -> bool:
+        return self.line is not None and not self.repeats
+
 
 class MeterLookup(Base):
     """An address that a firm has looked up recently. The audit log has the lasting record."""

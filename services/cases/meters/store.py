@@ -63,13 +63,24 @@ def may_compare(work: Work, key: str, stored: float, reading: float) -> bool:
 
 def list_waiting(session: Session, utility: str) -> WaitingMeterJobs:
     rows = session.execute(
-        select(MeterJob.case_id, Case.number, Case.place, MeterJob.missing, MeterJob.repeats)
+        select(MeterJob, Case.number, Case.place)
         .join(Case, Case.id == MeterJob.case_id)
         .where(MeterJob.utility == utility, MeterJob.is_waiting)
         .order_by(Case.number)
         .limit(MAX_WAITING)
     )
-    return WaitingMeterJobs(items=[WaitingMeterJob(**each) for each in rows.mappings()])
+    items = [
+        WaitingMeterJob(
+            case_id=job.case_id,
+            number=number,
+            place=place,
+            missing=job.missing,
+            repeats=job.repeats,
+            has_line=job.is_billed,
+        )
+        for job, number, place in rows
+    ]
+    return WaitingMeterJobs(items=items)
 
 
 def add_export(session: Session, utility: str, now: datetime) -> int:

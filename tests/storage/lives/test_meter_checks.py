@@ -11,6 +11,7 @@ from services.cases.contract.operations.completion import (
     DeliverCompletion,
     DeliverItem,
 )
+from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import ReopenNotice
 from services.cases.contract.operations.meters import CorrectMeter, ReportMeterWork
 from services.chassis.messages.tables import TableOptions
@@ -177,3 +178,19 @@ def test_a_negative_reading_is_called_negative(life):
     [line] = upload(life, "Målernr;Adresse;Stand\n1;Lia 1;-5\n".encode())["lines"]
 
     assert "negativ" in line["problems"][0]["message"]
+
+
+def test_only_staff_settle_another_reading_at_the_return_and_they_see_what_was_billed(life):
+    answers = swap("1000", "1001", properties=[PLACE], fitted_on=str(days(-1)))
+    case = accept(life, life.town.submit("VMAL", **answers | {"old_meter_reading": 600}))
+    on = {"case_id": case.case_id}
+    life.others.call(
+        AnswerDuty(**on, duty_id=case.duties[0].duty_id, text="Levert", number=6000), "a"
+    )
+
+    with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
+        life.call("a", ReportMeterWork(**on, old_meter_reading=570, sure=True))
+    assert [x.old_reading for x in billed(life, case)] == [600]
+    assert "Har en linje" in life.town.shown("/malere")
+    page = life.town.shown(f"/saker/{case.case_id}")
+    assert ("har alt en linje" in page, "Skal ikke til fakturering" in page) == (True, False)

@@ -209,7 +209,7 @@ class MeterWork(Message):
     values: dict[MeterWorkField, str]
     """The fields that the caller may send, with their present values."""
     returned_reading: float | None = None
-    """A different last reading that was given when the meter was returned."""
+    """For staff, a different last reading that was given when the meter was returned."""
     version: str = ""
     """Send it as `seen`, so that a colleague's correction is not overwritten."""
     missing: list[MeterWorkField]
@@ -217,6 +217,8 @@ class MeterWork(Message):
     """Whether the job is finished, and on the list of those that billing lacks."""
     repeats: str = ""
     """For staff, the number of the case that has billed the same job, if any."""
+    has_line: bool = False
+    """Whether billing has a line for the job. It stands while two readings differ."""
     is_doubted: bool = False
     """For staff, whether the firm has confirmed a warning since acceptance. Saving accepts it."""
 
@@ -231,6 +233,8 @@ class WaitingMeterJob(Message):
     """Empty if it repeats another, or if an earlier release did not export it."""
     repeats: str
     """The number of the case that has billed the same job, if any."""
+    has_line: bool = False
+    """Whether billing has a line, whose reading differs from the one given at the return."""
 
 
 class WaitingMeterJobs(Message):

@@ -33,19 +33,21 @@ meters:
   seen_on: Read or seen in use on
   save_correction: Save the correction
   first_only: The list has only the first {number} rows. Correct them, and try again.
-  waiting: Finished jobs that billing lacks
+  waiting: Finished jobs that wait for you
   missing: Missing
   not_exported: Not in any file
   repeats: The same meter as in {number}
   repeat_released: The job repeated another, which was later undone or corrected. Save if this one is to be billed.
   doubted: The firm has confirmed a number or a reading that looks wrong. Check the details, and save.
+  two_readings: Has a line, but another reading was given at the return
+  line_stands: The job already has a line for billing. It stands until you save another reading.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
   confirm_reading: Confirm the last reading
   confirm_reading_help: The notice may have been sent before the work. Enter what the old meter showed when it was removed, so that the customer is billed correctly.
   early_reading: The reading may be from before the work, and is not confirmed. Check it, and save.
-  other_reading: When the meter was returned, {value} was given as its last reading. That differs from the notice. Enter the right one.
+  other_reading: When the meter was returned, {value} was given as its last reading. That differs from the one on the case. Save the right one.
   send_reading: Send the reading
   send_number: Send the number
   line_missing: Billing lacks this job

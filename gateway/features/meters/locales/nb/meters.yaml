@@ -33,19 +33,21 @@ meters:
   seen_on: Avlest eller sett i bruk
   save_correction: Lagre rettelsen
   first_only: Listen viser bare de første {number} radene. Rett dem, og prøv igjen.
-  waiting: Ferdige jobber som faktureringen mangler
+  waiting: Ferdige jobber som venter på dere
   missing: Mangler
   not_exported: Er ikke med i noen fil
   repeats: Samme måler som i {number}
   repeat_released: Jobben gjentok en annen, som siden ble angret eller rettet. Lagre hvis denne skal faktureres.
   doubted: Foretaket har bekreftet et nummer eller en avlesning som ser feil ut. Kontroller opplysningene, og lagre.
+  two_readings: Har en linje, men en annen stand ble oppgitt ved retur
+  line_stands: Jobben har alt en linje til fakturering. Den står til du lagrer en annen stand.
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
   confirm_reading: Bekreft siste avlesning
   confirm_reading_help: Meldingen kan være sendt før arbeidet. Skriv hva den gamle måleren viste da den ble tatt ned, så kunden blir fakturert riktig.
   early_reading: Avlesningen kan være fra før arbeidet, og er ikke bekreftet. Kontroller den, og lagre.
-  other_reading: Da måleren ble levert tilbake, ble {value} oppgitt som siste avlesning. Det er ikke det samme som i meldingen. Skriv den riktige.
+  other_reading: Da måleren ble levert tilbake, ble {value} oppgitt som siste avlesning. Det er ikke det samme som står på saken. Lagre den riktige.
   send_reading: Send avlesningen
   send_number: Send nummeret
   line_missing: Faktureringen mangler denne jobben

@@ -33,19 +33,21 @@ meters:
   seen_on: Avlesen eller sett i bruk
   save_correction: Lagre rettinga
   first_only: Lista viser berre dei første {number} radene. Rett dei, og prøv igjen.
-  waiting: Ferdige jobbar som faktureringa manglar
+  waiting: Ferdige jobbar som ventar på dykk
   missing: Manglar
   not_exported: Er ikkje med i noka fil
   repeats: Same målar som i {number}
   repeat_released: Jobben gjentok ein annan, som sidan vart angra eller retta. Lagre om denne skal fakturerast.
   doubted: Føretaket har stadfesta eit nummer eller ei avlesing som ser feil ut. Kontroller opplysningane, og lagre.
+  two_readings: Har ei linje, men ein annan stand vart oppgitt ved retur
+  line_stands: Jobben har alt ei linje til fakturering. Ho står til du lagrar ein annan stand.
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
   confirm_reading: Stadfest siste avlesing
   confirm_reading_help: Meldinga kan vere send før arbeidet. Skriv kva den gamle målaren viste då han vart teken ned, så kunden blir fakturert rett.
   early_reading: Avlesinga kan vere frå før arbeidet, og er ikkje stadfesta. Kontroller henne, og lagre.
-  other_reading: Då målaren vart levert tilbake, vart {value} oppgitt som siste avlesing. Det er ikkje det same som i meldinga. Skriv den rette.
+  other_reading: Då målaren vart levert tilbake, vart {value} oppgitt som siste avlesing. Det er ikkje det same som står på saka. Lagre den rette.
   send_reading: Send avlesinga
   send_number: Send nummeret
   line_missing: Faktureringa manglar denne jobben

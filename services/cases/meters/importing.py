@@ -55,7 +55,13 @@ class Import:
 
     def _refuses_conflict(self, lines: dict[int, Fact]) -> bool:
         """Refuse all the rows of a meter that the file has in use at two places."""
-        places = {fact.place for fact in lines.values() if not fact.removed_on}
+        ends = [(x.place, x.removed_on) for x in lines.values() if x.removed_on]
+        places = {
+            x.place
+            for x in lines.values()
+            if not x.removed_on
+            if not any(x.read_on and x.read_on <= day and x.place.may_be(at) for at, day in ends)
+        }
         if all(one.may_be(other) for one, other in combinations(places, 2)):
             return False
         named = ", ".join(map(str, sorted(lines)[:MAX_LINES_NAMED]))

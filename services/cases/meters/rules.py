@@ -131,7 +131,7 @@ def derive(facts: Sequence[Fact]) -> Meter:
     if any(each.reading for each in facts):
         facts = [x._replace(reading=None) if x.is_imported_zero else x for x in facts]
     meter, counted = _state(facts)
-    reading, read_on = _last_reading(counted, facts, _last_undated(facts, meter))
+    reading, read_on = _last_reading(counted, facts, _undated(facts, meter))
     is_imported = not all(each.is_from_case for each in facts)
     return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
 
@@ -243,7 +243,7 @@ def _with_known_plot(meter: Meter, earlier: list[Fact]) -> Meter:
 
 
 def _last_reading(
-    counted: list[Fact], recorded: Sequence[Fact], undated: Fact | None
+    counted: list[Fact], recorded: Sequence[Fact], undated: Iterator[Fact]
 ) -> tuple[float | None, date | None]:
     """A reading without a date replaces a dated one only if it came later and is higher.
 
@@ -255,26 +255,26 @@ def _last_reading(
         if x.read_on and x.reading is not None
     ]
     if not dated:
-        return undated.reading if undated else None, None
+        return next((x.reading for x in undated), None), None
     read_on, _, at, reading = max(dated)
-    if undated is None or counted[at].kind == "removed" or (undated.reading or 0) <= reading:
+    higher = next((x for x in undated if (x.reading or 0) >= reading), None)
+    if higher is None or higher.reading == reading or counted[at].kind == "removed":
         return reading, read_on
     if counted[at].is_from_case:
-        is_later = undated.recorded_on > read_on
+        is_later = higher.recorded_on > read_on
     else:
         position = {fact: n for n, fact in enumerate(recorded)}
-        is_later = position[undated] > position[counted[at]]
-    return (undated.reading, None) if is_later else (reading, read_on)
+        is_later = position[higher] > position[counted[at]]
+    return (higher.reading, None) if is_later else (reading, read_on)
 
 
-def _last_undated(facts: Sequence[Fact], meter: Meter) -> Fact | None:
-    """Return the last reading without a date whose row the cases and earlier rows let count."""
+def _undated(facts: Sequence[Fact], meter: Meter) -> Iterator[Fact]:
+    """Yield the readings without a date that the cases and earlier rows let count, last first."""
     for at, row in reversed(list(enumerate(facts))):
         if row.reading is not None and not row.read_on:
             known = [x for n, x in enumerate(facts) if n <= at or x.is_from_case]
             if not _contradiction(row, meter if len(known) == len(facts) else _state(known)[0]):
-                return row
-    return None
+                yield row
 
 
 def has_state_of(job: Fact, read_on: date | None, removed_on: date | None) -> bool:

@@ -27,7 +27,8 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
     typed, part = parse(wanted.q), meter_key(wanted.q)
     keys = select(MeterFact.key).where(MeterFact.utility == utility, MeterFact.key > wanted.cursor)
     if isinstance(typed, CadastralNumber):
-        keys = keys.where(MeterFact.plot == f"{typed.gnr}/{typed.bnr}")
+        by_plot = MeterFact.plot == f"{typed.gnr}/{typed.bnr}"
+        keys = keys.where(or_(by_plot, MeterFact.number == wanted.q.strip()))
     elif wanted.q.strip():
         typed = typed or street_of(wanted.q)
         by_flat = MeterFact.address.icontains(typed.flat) if typed.flat else false()

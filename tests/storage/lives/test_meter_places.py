@@ -51,3 +51,16 @@ def test_a_meter_that_returns_to_its_address_has_its_plot_again(life):
         load(life, {"number": "1000", "address": address})
 
     assert [x.number for x in life.call("staff", ListMeters(q="164/229")).items] == ["1000"]
+
+
+def test_a_file_may_have_the_history_of_a_meter_that_was_moved(life):
+    moved = ROW | {"address": "Storgata 3", "reading": "600", "read_on": "01.06.2026"}
+
+    assert load(life, ROW, ROW | {"removed_on": "01.02.2026"}, moved) == {"earlier": 2, "new": 1}
+    assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1000")
+
+
+def test_a_number_with_a_slash_is_found(life):
+    load(life, ROW | {"number": "22/118"})
+
+    assert [x.number for x in life.call("staff", ListMeters(q="22/118")).items] == ["22/118"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from services.cases.meters.rules import Fact, Place, derive, why_ignored
@@ -88,3 +88,13 @@ def test_of_plain_readings_the_latest_counts_unless_it_is_zero(rows):
 
     counted = [each for each in rows if each[0]] or rows
     assert (meter.reading, meter.read_on) == sorted(counted, key=lambda each: each[1])[-1]
+
+
+@settings(max_examples=3000, deadline=None)
+@given(known=st.lists(ROWS, min_size=1, max_size=3), reading=READINGS, day=st.none() | DAYS)
+@example(known=[fact("imported", 150, TODAY), fact("imported", 900)], reading=100, day=None)
+def test_a_row_whose_reading_is_ignored_leaves_the_reading(known, reading, day):
+    row, before = fact("imported", reading, day), derive(known)
+    after = derive([*known, row])
+
+    assert after.reading in (reading, before.reading)

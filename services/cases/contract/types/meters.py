@@ -77,6 +77,7 @@ METER_COLUMNS = ColumnSpec(
         "reading": [
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),
             *("sisteavlesning", "avlesning", "nystand", "standm", "stand", "reading"),
+            *("sistestandm", "avlesningm", "avleststand", "sluttstand", "tellerstand"),
         ],
         "unit": ["maleenhet", "enhet", "unit"],
         "read_on": [

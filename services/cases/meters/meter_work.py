@@ -70,7 +70,8 @@ def _asked_of_firm(
     if access.access_level_of(row, actor) != "applicant" or not actor.has(*FIRM_WRITERS):
         return []
     wanted = {*swaps.NEW} if NEW_METER in missing else set()
-    is_given = swaps.CONFIRMED.get(row)  # staff choose if the return contradicts it
+    given = swaps.CONFIRMED.get(row)
+    is_given = given and not given.is_cancelled  # staff choose if the return contradicts it
     if row.completed_on and not is_given and swaps.needs_reading(case, row.completed_on):
         wanted.add("old_meter_reading")
     return [name for name in asked if name in wanted]
@@ -125,8 +126,8 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
 def withdraw(case: LockedCase) -> None:
     """Stop counting the day of the work and the final reading, as the completion is cancelled."""
     row = case.row
-    if swaps.CONFIRMED.get(row):
-        swaps.CONFIRMED.set(row, None)
+    if "old_meter_reading" in swaps.asked_fields(case):
+        swaps.CONFIRMED.set(row, swaps.MeterData(is_cancelled=True))
     if swaps.form_has_day(case) and swaps.asked_fields(case):
         case.set_form({k: v for k, v in row.form.items() if k != swaps.DAY_OF_WORK})
         submissions.add(case.work, row, corrects=True)

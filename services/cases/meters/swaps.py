@@ -35,10 +35,12 @@ NEW: tuple[MeterWorkField, ...] = ("new_meter_number", "new_meter_reading")
 class MeterData(BaseModel):
     returned_reading: float | None = None
     """A different reading that was given when the meter was returned, until one is chosen."""
+    is_cancelled: bool = False
+    """Whether the report of completion was cancelled, so that the reading must be given again."""
 
 
 CONFIRMED = PluginData("meters", MeterData)
-"""Set once the old meter's reading has been given after the work."""
+"""Set once the old meter's reading has been given after the work, or cancelled."""
 
 
 class Doubted(BaseModel):
@@ -81,7 +83,7 @@ def needs_reading(case: GuardedCase, done_on: date | None) -> bool:
     """Return whether the old meter's reading is contradicted, or may be from before the work."""
     row = case.row
     if given := CONFIRMED.get(row):
-        return given.returned_reading is not None
+        return given.is_cancelled or given.returned_reading is not None
     if "old_meter_reading" not in asked_fields(case) or _day_in_form(case):
         return False
     return not (done_on and row.submitted_at and done_on < local_day(row.submitted_at))

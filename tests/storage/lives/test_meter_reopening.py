@@ -66,14 +66,15 @@ def test_a_swap_whose_completion_was_cancelled_is_listed_and_not_billed(life):
     assert "done_on" in waiting(life)[case.number]
 
 
-def test_a_new_completion_gives_its_own_day_and_needs_a_new_reading(life):
+@pytest.mark.parametrize("ago", [0, 1])
+def test_a_new_completion_gives_its_own_day_and_needs_a_new_reading(life, ago):
     undo(life, case := accepted(life), ReopenCase, UndoWorkReport)
-    life.others.call(DeliverCompletion(case_id=case.case_id), "a")
+    life.others.call(DeliverCompletion(case_id=case.case_id, completed_on=days(-ago)), "a")
     close(life, case)
     assert waiting(life) == {case.number: ["old_meter_reading"]}
 
     life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=1240), "a")
-    assert [(x.done_on, x.old_reading) for x in billed(life, case)] == [(days(0), 1240)]
+    assert [(x.done_on, x.old_reading) for x in billed(life, case)] == [(days(-ago), 1240)]
 
 
 def test_work_that_is_approved_after_reopening_is_not_called_unapproved(life):

@@ -219,7 +219,7 @@ class MeterWork(Message):
     repeats: str = ""
     """For staff, the number of the case that has billed the same job, if any."""
     has_line: bool = False
-    """Whether billing has a line for the job. It stands while two readings differ."""
+    """Whether billing has a line for the job. It remains valid if two readings differ."""
     is_doubted: bool = False
     """For staff, whether the firm has confirmed a warning since acceptance. Saving accepts it."""
 

@@ -40,7 +40,7 @@ meters:
   repeat_released: The job repeated another, which was later undone or corrected. Save if this one is to be billed.
   doubted: The firm has confirmed a number or a reading that looks wrong. Check the details, and save.
   two_readings: Has a line, but another reading was given at the return
-  line_stands: The job already has a line for billing. It stands until you save another reading.
+  line_stands: The job already has a line for billing. It remains valid until you save another reading.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.

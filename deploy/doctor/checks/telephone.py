@@ -31,7 +31,7 @@ def check_twilio() -> Iterator[Problem]:
     if not twilio_settings().twilio_account_sid:
         yield Problem("not_configured", level="skipped")
         return
-    client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
+    client = open_client(twilio_settings(), timeout=TIMEOUT_SECONDS)
     try:
         yield from _check_account(client)
         yield from _check_numbers(client.incoming_phone_numbers.list())

@@ -26,14 +26,14 @@ WAIT_SECONDS = 50
 
 def check_sms(phone: str) -> Iterator[Problem]:
     """Send a test SMS through each provider, and check that Twilio reports it as delivered."""
-    providers = open_providers(pooled=False, timeout=TIMEOUT_SECONDS)
+    providers = open_providers(timeout=TIMEOUT_SECONDS)
     every = [*providers, *open_sms_only(TIMEOUT_SECONDS)]
     return _try_each(every, phone, lambda by, text: by.text(phone, text, ""), "messages")
 
 
 def check_call(phone: str) -> Iterator[Problem]:
     """Place a test call through each provider, and check that Twilio reports it as answered."""
-    providers = open_providers(pooled=False, timeout=TIMEOUT_SECONDS)
+    providers = open_providers(timeout=TIMEOUT_SECONDS)
     return _try_each(providers, phone, lambda by, text: by.ring(phone, text, TEST, "", 0), "calls")
 
 
@@ -48,7 +48,7 @@ def _try_each(
         if not isinstance(outcome, Accepted):
             yield _failure(name, outcome.problem, outcome)
         elif provider.name == "twilio":
-            client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
+            client = open_client(twilio_settings(), timeout=TIMEOUT_SECONDS)
             yield _final_status(getattr(client, resource)(outcome.provider_id), phone)
         else:  # the others report the result only to the webhook
             yield Problem("accepted", {"provider": name}, "ok")

@@ -45,7 +45,7 @@ MAX_BATCH_SECONDS = 45
 @lru_cache(maxsize=1)
 def telephone() -> Telephone:
     """Return this process's telephony provider."""
-    return open_telephone(pooled=True)
+    return open_telephone()
 
 
 @lru_cache(maxsize=1)
@@ -99,7 +99,7 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
                 mailed.append(task)
             else:
                 finish(task, outcome)
-            log.info(
+            (log.warning if isinstance(outcome, FAILURES) else log.info)(
                 "delivery_attempted",
                 channel=task.channel,
                 attempt=task.attempt,

@@ -33,7 +33,7 @@ def main() -> None:
     messages()
     spool = Spool(settings.spool_dir)
     on_call = OnCallList(settings.lifeline_dir, settings.lifeline_phones)
-    telephone = open_telephone(pooled=False, timeout=RING_TIMEOUT_SECONDS)
+    telephone = open_telephone(timeout=RING_TIMEOUT_SECONDS)
     replicas = Replicas(settings.lifeline_dir)
     watch = Watch(spool, Dialler(spool, on_call, telephone, replicas), settings.lifeline_dir)
     listener = Listener(settings.amqp_uri, spool, on_call)

@@ -51,7 +51,7 @@ class Site:
 
     def twilio(self, **changed: Any) -> Twilio:
         """Return the portal's Twilio client, with `changed` settings."""
-        return Twilio(self.twilio_settings(**changed), self.url, pooled=False, timeout=10)
+        return Twilio(self.twilio_settings(**changed), self.url, timeout=10)
 
     def vonage(self, **changed: Any) -> Vonage:
         """Return the portal's Vonage client, with `changed` settings."""

@@ -190,9 +190,9 @@ def _found(answers: Sequence[Found]) -> Found:
     return NeverSeen()
 
 
-def open_telephone(*, pooled: bool, timeout: float = TIMEOUT_SECONDS) -> Telephone:
+def open_telephone(*, timeout: float = TIMEOUT_SECONDS) -> Telephone:
     """Return a `Telephone` that uses the configured providers."""
-    return Telephone(open_providers(pooled=pooled, timeout=timeout), open_sms_only(timeout))
+    return Telephone(open_providers(timeout=timeout), open_sms_only(timeout))
 
 
 def open_sms_only(timeout: float) -> list[SmsProvider]:
@@ -201,12 +201,12 @@ def open_sms_only(timeout: float) -> list[SmsProvider]:
     return [Sveve(account, timeout=timeout)] if account else []
 
 
-def open_providers(*, pooled: bool, timeout: float) -> list[Provider]:
+def open_providers(*, timeout: float) -> list[Provider]:
     """Return Twilio and then Vonage, each if it is configured."""
     home = addresses().public_url
     providers: list[Provider] = []
     if twilio_settings().twilio_account_sid:
-        providers.append(Twilio(twilio_settings(), home, pooled=pooled, timeout=timeout))
+        providers.append(Twilio(twilio_settings(), home, timeout=timeout))
     if account := vonage_account():
         providers.append(Vonage(account, home, timeout=timeout))
     return providers

@@ -52,12 +52,12 @@ class _HttpClient(TwilioHttpClient):  # type: ignore[misc]  # the package has no
         return response
 
 
-def open_client(settings: TwilioSettings, *, pooled: bool, timeout: float) -> Client:
+def open_client(settings: TwilioSettings, *, timeout: float) -> Client:
     """Return a Twilio REST client, pointed at a mock server if the settings name one."""
     client = Client(
         settings.twilio_account_sid,
         settings.twilio_auth_token.get_secret_value(),
-        http_client=_HttpClient(pool_connections=pooled, timeout=timeout),
+        http_client=_HttpClient(pool_connections=False, timeout=timeout),
     )
     if settings.twilio_base_url:
         client.api.base_url = client.voice.base_url = settings.twilio_base_url.rstrip("/")
@@ -67,17 +67,16 @@ def open_client(settings: TwilioSettings, *, pooled: bool, timeout: float) -> Cl
 class Twilio:
     """Twilio's REST API with a time limit on every request.
 
-    `pooled` keeps connections open between requests, for a process that sends many.
+    Each request has its own connection. If the server closed an idle one during a request, the
+    outcome would be unknown, and a one-time code is not sent again.
     """
 
     name = "twilio"
 
-    def __init__(
-        self, settings: TwilioSettings, public_url: str, *, pooled: bool, timeout: float
-    ) -> None:
+    def __init__(self, settings: TwilioSettings, public_url: str, *, timeout: float) -> None:
         self._from = settings.twilio_from
         self._public_url = public_url.rstrip("/")
-        self._client = open_client(settings, pooled=pooled, timeout=timeout)
+        self._client = open_client(settings, timeout=timeout)
 
     def text(self, to: str, body: str, delivery_id: str, valid_for: int | None = None) -> Outcome:
         """Send an SMS, shortened to Twilio's limit."""

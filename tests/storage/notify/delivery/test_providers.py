@@ -48,7 +48,7 @@ def telephone(url: str, *, token: str = TOKEN, timeout: float = 5.0) -> Telephon
         twilio_auth_token=SecretStr(token),
         twilio_from=FROM,
     )
-    return Telephone([Twilio(settings, HOME, pooled=False, timeout=timeout)])
+    return Telephone([Twilio(settings, HOME, timeout=timeout)])
 
 
 def second(outside: Outside, *, timeout: float = 5.0, **own: str) -> Telephone:

@@ -118,7 +118,7 @@ def test_a_code_expires_in_the_providers_queue_too(
     sent: list[dict[str, Any]] = []
     monkeypatch.setattr(MessageList, "create", lambda _, **form: sent.append(form) or CREATED)
     settings = TwilioSettings(twilio_account_sid="AC1", twilio_auth_token=SecretStr("token"))
-    twilio = Twilio(settings, "http://localhost:1", pooled=False, timeout=1)
+    twilio = Twilio(settings, "http://localhost:1", timeout=1)
     monkeypatch.setattr(lanes, "telephone", lambda: Telephone([twilio]))
     driver.know_nora()
     driver.consume(code_issued(expires_at=clock.now() + timedelta(minutes=10)))

@@ -165,6 +165,7 @@ NOTED = frozenset(
         "correct_party",
         "correct_registration",
         "report_meter_work",
+        "confirm_meter_work",
         "dismiss_meter_job",
         "end_party",
         "invite_party",

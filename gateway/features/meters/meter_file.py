@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from itertools import islice
@@ -23,6 +22,7 @@ from gateway.platform.session import Caller
 from services.cases.contract.operations.meters import MAX_CELL, MAX_ROWS, ImportMeters
 from services.cases.contract.types.meters import (
     METER_COLUMNS,
+    OTHER_UNIT,
     MeterOutcome,
     RefusedMeter,
     meter_key,
@@ -35,8 +35,6 @@ from services.chassis.tables.numbers import decimal_mark, unambiguous
 from services.identity.contract.errors import UnreadableFile
 
 MAX_LISTED = 2000
-_UNIT = re.compile(r"\b(?:h?l|ltr|lit(?:er|re)s?|dm[3³]|[km]wh)\b", re.IGNORECASE)
-"""A unit other than cubic metres, in a header such as `Stand (liter)`."""
 Rows = dict[int, dict[str, str]]
 
 
@@ -103,7 +101,7 @@ def read_meter_file(content: bytes, options: TableOptions, language: Language) -
             **explained_facts(problem.facts, layout, "meters.column.", language)
         ) from None
     mapped = {line: columns.dated_values(cells, table.header, "read_on") for line, cells in rows}
-    if (at := columns.mapping.get("reading")) and (unit := _UNIT.search(table.header[at - 1])):
+    if (at := columns.mapping.get("reading")) and (unit := OTHER_UNIT.search(table.header[at - 1])):
         mapped = {line: cells | {"unit": unit[0]} for line, cells in mapped.items()}
     mark = decimal_mark(each["reading"] for each in mapped.values() if "reading" in each)
     return MeterFile(layout, list(_in_batches(mapped)), mark)

@@ -116,7 +116,7 @@ def _find_billed(session: Session, row: Case, line: MeterSwapView) -> str:
 
 
 def _repeats(line: MeterSwapView, other: MeterSwapView) -> bool:
-    """Return whether both meters are the same, or one is, on the same plot.
+    """Return whether both meters are the same, or one is, on the same plot or at the same house.
 
     The same new meter counts only at about the same time, since a meter may be used again.
     """
@@ -124,7 +124,9 @@ def _repeats(line: MeterSwapView, other: MeterSwapView) -> bool:
         bool(own) and own == its for own, its in zip(_meters(line), _meters(other), strict=True)
     ]
     is_near = same[0] or abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
-    return all(same) or (any(same) and is_near and line.property.plot == other.property.plot)
+    own, its = line.property, other.property
+    is_here = own.plot == its.plot or street_of(own.address).shares_house(street_of(its.address))
+    return all(same) or (any(same) and is_near and is_here)
 
 
 def _meters(line: MeterSwapView) -> tuple[str, str]:

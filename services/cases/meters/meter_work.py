@@ -106,10 +106,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
         job.done_on, row.completed_on = done_on, row.completed_on and done_on
     if job:
-        swaps.settle(case, job, even_if_repeated=request.sure and not (rows or case.by_firm))
-    if job and job.repeats and not rows:  # staff ask to bill it as it is
-        doubt = FieldError(field="sure", code="meter_job_repeated", facts={"value": job.repeats})
-        raise InvalidRequest(errors=[doubt])
+        _settle(case, job, is_changed=bool(rows), sure=request.sure)
     missing = job.missing if job else swaps.missing_answers(case)
     if (job or case.by_firm) and (
         errors := [FieldError(field=x, code="missing") for x in missing if x in allowed.values]
@@ -121,6 +118,16 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
             step, rows=rows, subject="supplement" if case.by_firm else "correct_registration"
         )
         case.emit(MeterWorkReported, record=record)
+    elif allowed.is_doubted or (allowed.is_waiting and job and not job.is_waiting):
+        case.note("confirm_meter_work", {}, internal=True)
+
+
+def _settle(case: LockedCase, job: MeterJob, *, is_changed: bool, sure: bool) -> None:
+    """Update the job's line. Staff who save a repeat unchanged ask to bill it, and must confirm."""
+    swaps.settle(case, job, even_if_repeated=sure and not (is_changed or case.by_firm))
+    if job.repeats and not is_changed:
+        doubt = FieldError(field="sure", code="meter_job_repeated", facts={"value": job.repeats})
+        raise InvalidRequest(errors=[doubt])
 
 
 def withdraw(case: LockedCase) -> None:

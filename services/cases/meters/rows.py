@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from functools import lru_cache
 from typing import NoReturn
 
-from services.cases.contract.types.meters import MeterFactKind, meter_key
+from services.cases.contract.types.meters import OTHER_UNIT, MeterFactKind, meter_key
 from services.cases.meters.rules import Fact, Place, street_of
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway.numbers import AmbiguousNumber
@@ -41,7 +41,6 @@ _IN_USE = (
 )
 _TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}")
 _NOTHING = EMPTY | {"-", "\N{EN DASH}"}
-_CUBIC_METRES = re.compile(r"(?:m\^?[3³]|[kc]bm|kubikk?\w{0,8}|cubic met\w{2,3})\.?", re.IGNORECASE)
 
 
 def number_fault(number: str) -> str:
@@ -70,7 +69,7 @@ class RowReader:
         number = _whole(" ".join(row.get("number", "").split()).lstrip("'"))
         if code := number_fault(number):
             _refuse("number", code)
-        if "unit" in row and "reading" in row and not _CUBIC_METRES.fullmatch(row["unit"]):
+        if "reading" in row and OTHER_UNIT.search(row.get("unit", "")):
             _refuse("unit", "meter_unit_unknown", value=row["unit"][:MAX_NUMBER])
         place, reading = self._place(row), self._reading(row.get("reading", ""))
         read_on, removed_on = self._day(row, "read_on"), self._day(row, "removed_on")

@@ -25,6 +25,7 @@ from services.chassis.norway.places import CadastralNumber, StreetAddress, parse
 def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
     """Return a page of meters. A search for one house is not paged."""
     typed, part = parse(wanted.q), meter_key(wanted.q)
+    padded = "0" * (len(wanted.q.strip()) - len(wanted.q.strip().lstrip("0"))) + part
     keys = select(MeterFact.key).where(MeterFact.utility == utility, MeterFact.key > wanted.cursor)
     if isinstance(typed, CadastralNumber):
         by_plot = MeterFact.plot == f"{typed.gnr}/{typed.bnr}"
@@ -33,7 +34,8 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
         typed = typed or street_of(wanted.q)
         by_flat = MeterFact.address.icontains(typed.flat) if typed.flat else false()
         by_place = MeterFact.street.contains(typed.street_key) if typed.street else by_flat
-        keys = keys.where(or_(by_place, MeterFact.key.contains(part) if part else false()))
+        by_number = MeterFact.key.startswith(part) | MeterFact.key.contains(padded)
+        keys = keys.where(or_(by_place, by_number if part else false()))
     if wanted.conflicts:
         flagged = select(MeterFlag.key).filter_by(utility=utility, has_conflict=True)
         keys = keys.where(MeterFact.key.in_(flagged))

@@ -14,6 +14,7 @@ from services.cases.contract.operations.completion import (
 from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import ReopenNotice
 from services.cases.contract.operations.meters import CorrectMeter, ReportMeterWork
+from services.cases.contract.operations.reading import GetTimeline
 from services.chassis.messages.tables import TableOptions
 from tests.storage.cases.meter_forms import swap
 from tests.storage.lives.other_cases import PLACE, days
@@ -69,8 +70,9 @@ def test_a_round_without_an_answer_changes_no_meter(life, reading):
 @pytest.mark.parametrize(
     ("header", "cells", "is_refused"),
     [
-        *(("Stand;Enhet", f"123;{unit}", True) for unit in ("liter", "ltr.", "hl", "kWh")),
+        *(("Stand;Enhet", f"123;{unit}", True) for unit in ("liter", "ltr.", "hl", "kWh", "10l")),
         *(("Stand;Enhet", f"123;{unit}", False) for unit in ("", "m3", "M³", "kbm.")),
+        *(("Stand;Enhet", f"123;{other}", False) for other in ("Drift", "H0101", "Leil. 2")),
         ("Stand;Enhet", ";liter", False),
         ("Stand (liter);Merke", "123;A", True),
         ("Volum [l];Merke", "123;A", True),
@@ -97,6 +99,23 @@ def test_a_repeat_at_another_place_is_never_billed_unasked(life, address, is_cor
     )
 
     assert (billed(life, second), waiting(life)) == ([], {second.number: []})
+
+
+def test_a_repeat_at_the_same_house_is_held_although_its_plot_is_mistyped(life):
+    accept(life, on_paper(life))
+    second = accept(life, on_paper(life, new="1002", properties=[PLACE | {"bnr": 7}]))
+
+    assert (billed(life, second), waiting(life)) == ([], {second.number: []})
+
+
+def test_the_history_shows_that_staff_accepted_a_number_that_was_in_doubt(life):
+    load(life, ROW, {"number": "1001", "address": "Storgata 3", "reading": "12"})
+    case = accept(life, life.town.submit("VMAL", **swap("1000", None, properties=[PLACE])))
+    life.others.call(ReportMeterWork(case_id=case.case_id, new_meter_number="1001", sure=True), "a")
+    life.others.call(ReportMeterWork(case_id=case.case_id))
+
+    history = life.call("staff", GetTimeline(case_id=case.case_id))
+    assert "confirm_meter_work" in history.model_dump_json()
 
 
 def test_a_meter_that_is_replaced_again_months_later_is_held_for_staff(life):

@@ -60,6 +60,13 @@ def test_a_file_may_have_the_history_of_a_meter_that_was_moved(life):
     assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1000")
 
 
+def test_the_zeros_of_a_search_count(life):
+    load(life, *(ROW | {"number": each} for each in ("00017", "7100001", "7111")))
+
+    found = life.call("staff", ListMeters(q="0001")).items
+    assert [x.number for x in found] == ["00017", "7100001"]
+
+
 def test_a_number_with_a_slash_is_found(life):
     load(life, ROW | {"number": "22/118"})
 

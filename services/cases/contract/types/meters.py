@@ -112,6 +112,13 @@ METER_COLUMNS = ColumnSpec(
 )
 
 
+OTHER_UNIT = re.compile(
+    r"(?<![^\W\d])(?:h?l|ltr?|(?:hekto)?lit(?:er|re)s?|dm\^?[3³]|[kmg]wh|gal(?:lons?)?)\b",
+    re.IGNORECASE,
+)
+"""A unit other than cubic metres. A column `Enhet` may also name a department or a flat."""
+
+
 def meter_key(number: str) -> str:
     """Return a number without separators and leading zeros, like the SQL function of this name."""
     key = _NOT_IN_KEY.sub("", number).upper().lstrip("0")

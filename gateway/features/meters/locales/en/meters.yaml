@@ -40,7 +40,7 @@ meters:
   repeat_released: The job repeated another, which was later undone or corrected. Save if this one is to be billed.
   doubted: The firm has confirmed a number or a reading that looks wrong. Check the details, and save.
   two_readings: Has a line, but another reading was given at the return
-  line_stands: The job already has a line for billing. It remains valid until you save another reading.
+  line_remains_valid: The job already has a line for billing. It remains valid until you save another reading.
   for_programs: For programs
   number_missing: The new meter's number is missing
   number_missing_help: Send it when the meter is fitted. We need it to bill the customer correctly.
@@ -152,6 +152,7 @@ field:
   meter_date_invalid: "Enter the date like this: 31.12.2025."
 timeline:
   report_meter_work: Meter number or reading added or corrected
+  confirm_meter_work: The meter details are checked
   dismiss_meter_job: The meter job is not for billing
 refusal:
   TooManyMeterLookups: The firm has looked up too many meters in the past day. Read the number from the meter.

@@ -40,7 +40,7 @@ meters:
   repeat_released: Jobben gjentok en annen, som siden ble angret eller rettet. Lagre hvis denne skal faktureres.
   doubted: Foretaket har bekreftet et nummer eller en avlesning som ser feil ut. Kontroller opplysningene, og lagre.
   two_readings: Har en linje, men en annen stand ble oppgitt ved retur
-  line_stands: Jobben har alt en linje til fakturering. Den står til du lagrer en annen stand.
+  line_remains_valid: Jobben har alt en linje til fakturering. Den står til du lagrer en annen stand.
   for_programs: For programmer
   number_missing: Nummeret på den nye måleren mangler
   number_missing_help: Send det når måleren er montert. Vi trenger det for å fakturere kunden riktig.
@@ -152,6 +152,7 @@ field:
   meter_date_invalid: "Skriv datoen slik: 31.12.2025."
 timeline:
   report_meter_work: Målernummer eller stand er lagt til eller rettet
+  confirm_meter_work: Måleropplysningene er kontrollert
   dismiss_meter_job: Målerjobben skal ikke til fakturering
 refusal:
   TooManyMeterLookups: Foretaket har slått opp for mange målere det siste døgnet. Les nummeret av måleren.

@@ -40,7 +40,7 @@ meters:
   repeat_released: Jobben gjentok ein annan, som sidan vart angra eller retta. Lagre om denne skal fakturerast.
   doubted: Føretaket har stadfesta eit nummer eller ei avlesing som ser feil ut. Kontroller opplysningane, og lagre.
   two_readings: Har ei linje, men ein annan stand vart oppgitt ved retur
-  line_stands: Jobben har alt ei linje til fakturering. Ho står til du lagrar ein annan stand.
+  line_remains_valid: Jobben har alt ei linje til fakturering. Ho står til du lagrar ein annan stand.
   for_programs: For program
   number_missing: Nummeret på den nye målaren manglar
   number_missing_help: Send det når målaren er montert. Vi treng det for å fakturere kunden rett.
@@ -152,6 +152,7 @@ field:
   meter_date_invalid: "Skriv datoen slik: 31.12.2025."
 timeline:
   report_meter_work: Målarnummer eller stand er lagt til eller retta
+  confirm_meter_work: Målaropplysningane er kontrollerte
   dismiss_meter_job: Målarjobben skal ikkje til fakturering
 refusal:
   TooManyMeterLookups: Føretaket har slått opp for mange målarar det siste døgnet. Les nummeret av målaren.

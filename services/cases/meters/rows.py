@@ -13,7 +13,7 @@ from services.cases.contract.types.meters import OTHER_UNIT, MeterFactKind, mete
 from services.cases.meters.rules import Fact, Place, street_of
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway.numbers import AmbiguousNumber
-from services.chassis.norway.places import CadastralNumber, parse, with_flat
+from services.chassis.norway.places import CadastralNumber, may_have_label, parse, with_flat
 from services.chassis.tables import folded
 from services.chassis.tables.columns import EMPTY
 from services.chassis.tables.dates import is_stand_in, read_date
@@ -84,8 +84,10 @@ class RowReader:
     def _place(self, row: Mapping[str, str]) -> Place:
         address = _address(row)
         place = Place(*_plot(row), address)
-        if not place.plot and "/" in address and isinstance(parse(address), CadastralNumber):
-            place = Place(*_plot({**row, "gnr": address}), "")  # a house without a street address
+        may_name_plot = not place.plot and ("/" in address or may_have_label(address))
+        if may_name_plot and isinstance(parse(address), CadastralNumber):
+            has_house = may_have_label(address) and street_of(address).houses
+            place = Place(*_plot({**row, "gnr": address}), address if has_house else "")
         if not (place.plot or street_of(address).houses):
             _refuse("address", "meter_house_missing" if address else "meter_place_missing")
         if place.kommunenr and self.municipalities and place.kommunenr not in self.municipalities:
@@ -137,8 +139,9 @@ def _address(row: Mapping[str, str]) -> str:
     if letter and named.number is None:  # the house number is in a column that is not read
         _refuse("address", "meter_house_missing")
     if letter and not named.letter:
-        street, number, rest = address.partition(f" {named.number}")
-        address = street + number + letter + rest
+        ends = [x.end() for x in re.finditer(r"\d+", address) if x[0] == str(named.number)]
+        tried = (address[:end] + letter + address[end:] for end in ends)
+        address = next((x for x in tried if street_of(x).letter), address)
     elif letter and named.letter not in ("", letter.lower()):
         _refuse("letter", "meter_columns_differ")
     if flat and not named.flat:

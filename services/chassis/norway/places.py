@@ -11,7 +11,7 @@ import unicodedata
 from dataclasses import dataclass
 from itertools import chain
 
-from services.chassis.norway.streets import street_stem
+from services.chassis.norway.streets import ends_street_name, is_street_word, street_stem
 
 _LABEL = re.compile(
     r"(?<![^\W\d])(?:(?:gb|[gbfsk]\.? ?|(?:g[aå]rds|bruks|feste|seksjons|kommune|matrikkel) ?)"
@@ -29,12 +29,14 @@ _CADASTRAL = re.compile(
 _EXTRA_WORDS = re.compile(
     r"[, ](?:norge|noreg|norway|kommune)\b(?! ?\d)|\b(?:(?:hus)?nr|nummer)(?=[.: ]{0,2}\d)"
     r"|\bno?-(?=\d{4})|\b\d{1,2}\.? ?(?:etg|etasje)\b"
-    r"|\b(?:oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)"
+    r"|\b(?:oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)|(?<=\d) i (?=[^\W\d])"
 )
 """The country, `nr.`, a floor, an entrance or a remark, none of which the register has."""
+_PLOT = re.compile(rf"(?:{_LABEL.pattern}){{1,4}}\d{{1,5}}(?: ?[-/] ?\d{{1,5}}){{0,4}}")
+"""A labelled cadastral number, or a part of one, within an address."""
 _FLAT_LABEL = r"\b(?:leil|leilighet|leilegheit|bolignr|bruksenhet)(?:[. ]{0,2}nr)?[.: ]{0,2}"
 _FLAT = re.compile(
-    rf"(?:{_FLAT_LABEL}|(?<![^\W\d]))([hukl])(?:[ -](?=[01]\d{{3}}(?! ?[^\W\d])))?(\d{{4}})\b"
+    rf"(?:{_FLAT_LABEL}|(?<![^\W\d]))([hukl])(?:[ -](?=[01]\d{{3}}(?! ?[^\W\d])))?(\d{{3,4}})\b"
     rf"|{_FLAT_LABEL}(\d{{1,4}}[a-z]?|(?<=[. ])[a-z]\d{{0,3}})\b"
 )
 """A dwelling number (bolignummer) such as H0101, or a building's own number of a flat."""
@@ -42,7 +44,11 @@ _HOUSE_END = re.compile(r"\d(?: ?[a-z]\b)?")
 _MORE_HOUSE = re.compile(r" ?([-–/+&]|og |til |,(?= ?\d)) ?(\d{1,3}|(?=[a-z]\b)) ?([a-z]?)\b")
 """A further house in `12-14`, `7A-C` or `2, 4 og 6`."""
 _TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?|,")
-_NOT_A_STREET = frozenset({"bygg", "blokk", "hus", "inngang", "seksjon", "postboks", "pb"})
+_NOT_A_STREET = frozenset(
+    {"bygg", "blokk", "hus", "hytte", "tomt", "inngang", "seksjon", "postboks", "pb"}
+    | {"rom", "bod", "garasje", "hybel", "etasje", "etg", "måler", "målar", "kum"}
+)
+_ORDINAL = frozenset({"s", "de", "des", "te", "tes"})
 _POSTCODE_DIGITS = 4
 _POSTCODE = re.compile(r", ?(\d{4}) [^\W\d]{2}")
 _MAX_HOUSES = 50
@@ -69,7 +75,7 @@ class StreetAddress:
     town: tuple[str, ...] = ()
     """The other words: postcode, town, municipality, or the name of a farm or building."""
     houses: frozenset[str] = frozenset()
-    """Every house that is named, such as `7a`. Empty if there is none, or a range is unclear."""
+    """Every house that is named, such as `7a`. Empty if there is none, or it is unclear which."""
     is_range: bool = False
     """Whether more houses were named. They may be on other properties, so the user must choose."""
     flat: str = ""
@@ -114,23 +120,31 @@ def parse(typed: str) -> CadastralNumber | StreetAddress | None:
 
 
 def parse_street(typed: str) -> StreetAddress:
-    """Split an address at its house number, which is the first number that follows a word."""
+    """Split an address at its house number. The names in it may have numbers too."""
     text, flat = _normalised(typed), ""
     if found := _FLAT.search(text):
-        flat = f"leil. {found[3].upper()}" if found[3] else f"{found[1].upper()}{found[2]}"
-    text, more = _cut_more_houses(_EXTRA_WORDS.sub(" ", _FLAT.sub(" ", text)))
-    before, tokens = _from_street(_TOKEN.findall(text))
+        flat = f"leil. {found[3].upper()}" if found[3] else f"{found[1].upper()}{found[2]:0>4}"
+    text = _FLAT.sub(" ", _PLOT.sub(" ", text) if may_have_label(text) else text)
+    text, more = _cut_more_houses(_EXTRA_WORDS.sub(" ", text))
+    before, own, after, is_clear = _street_part(_TOKEN.findall(text))
+    tokens = own + after
     if len(tokens) == 2 and _is_house_number(tokens[0]) and _is_letter(tokens[1]):
         return StreetAddress((), int(tokens[0]), tokens[1], flat=flat)
-    at = _house_number_in(tokens) or len(tokens)
+    at = _house_number_in(own) or _house_number_in(tokens) or len(tokens)
     if tokens[at + 1 : at + 2] and tokens[at + 1].isdecimal():  # a street named "Gate 1"
         at += len(tokens[at + 1]) < _POSTCODE_DIGITS
     street, rest = tuple(map(street_stem, tokens[:at])), tokens[at + 1 :]
     if at == len(tokens) or tokens[at] in _POSTCODE.findall(text):
         return StreetAddress(street, town=tuple(tokens[at:]), flat=flat)
     number, letter = int(tokens[at]), rest.pop(0) if rest and _is_letter(rest[0]) else ""
-    houses = _houses(number, letter, more)
+    houses = _houses(number, letter, more) if is_clear else frozenset()
     return StreetAddress(street, number, letter, (*before, *rest), houses, bool(more), flat)
+
+
+def may_have_label(text: str) -> bool:
+    """Return False for most texts without a label such as `gnr.`; it is faster than `parse`."""
+    text = text.lower()
+    return "nr" in text or "nummer" in text or "matrikkel" in text
 
 
 def with_flat(address: str, flat: str) -> str:
@@ -154,14 +168,25 @@ def _cut_more_houses(text: str) -> tuple[str, list[tuple[str, ...]]]:
     return text, []
 
 
-def _from_street(tokens: list[str]) -> tuple[list[str], list[str]]:
-    """Split off a name before the street, as in `Solgløtt borettslag, Einerlia 16`."""
+def _street_part(tokens: list[str]) -> tuple[list[str], list[str], list[str], bool]:
+    """Find the street among the parts of `Joker 24, Einerlia 16, 5003 Bergen`.
+
+    Return the tokens before it, its own and those after it, and whether no other part is as likely.
+    """
     if "," not in tokens:
-        return [], tokens
+        return [], tokens, [], True
     parts = [each.split() for each in " ".join(tokens).split(",")]
-    streets = (n for n, x in enumerate(parts) if _house_number_in(x) and x[0] not in _NOT_A_STREET)
-    at = next(streets, 0)
-    return list(chain(*parts[:at])), list(chain(*parts[at:]))
+    ranks = list(map(_likeness_to_street, parts))
+    at = ranks.index(max(ranks))
+    rivals = {tuple(part) for part, rank in zip(parts, ranks, strict=True) if rank == ranks[at] > 0}
+    return list(chain(*parts[:at])), parts[at], list(chain(*parts[at + 1 :])), len(rivals) < 2
+
+
+def _likeness_to_street(part: list[str]) -> int:
+    at = _house_number_in(part)
+    if not at or part[0] in _NOT_A_STREET:
+        return 0
+    return 3 if ends_street_name(part[at - 1]) else 2 if len(part[at]) < _POSTCODE_DIGITS else 1
 
 
 def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[str]:
@@ -181,8 +206,21 @@ def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[
 
 
 def _house_number_in(tokens: list[str]) -> int:
-    """Return the position of the house number, or 0 if there is none."""
-    return next((at for at, token in enumerate(tokens) if at and _is_house_number(token)), 0)
+    """Return the position of the house number, or 0 if there is none.
+
+    It is the first number after a word, unless the name goes on, as in `Kong Olav 5s gate 10`.
+    """
+    found = 0
+    for at in (at for at, token in enumerate(tokens) if at and _is_house_number(token)):
+        word, rest = tokens[at - 1], [x for x in tokens[at + 1 : at + 3] if x not in _ORDINAL]
+        if ends_street_name(word):
+            return at
+        is_name = len(word) > 1 and word.isalpha() and word not in _NOT_A_STREET
+        if rest and is_street_word(rest[0]):
+            found = 0
+        elif not found or (is_name and len(tokens[at]) < _POSTCODE_DIGITS):
+            found = at
+    return found
 
 
 def _is_house_number(token: str) -> bool:

@@ -71,3 +71,25 @@ def test_a_number_with_a_slash_is_found(life):
     load(life, ROW | {"number": "22/118"})
 
     assert [x.number for x in life.call("staff", ListMeters(q="22/118")).items] == ["22/118"]
+
+
+def test_a_number_in_a_name_is_not_taken_for_the_house(life):
+    load(
+        life,
+        {"number": "1", "address": "Oscar 2. gate", "house": "3"},
+        {"number": "2", "address": "Oscar 2. gate", "house": "2"},
+        {"number": "3", "address": "Gnr 171 bnr 1"},
+        {"number": "4", "address": "Joker 24, Bekkeveien 3"},
+        {"number": "5", "address": "Haugen 4, gnr. 172 bnr. 2"},
+    )
+
+    asked = ("Oscar 2. gate 3", "Oscar 2. gate 2", "Oscar 2. gate 60", "Bekkeveien 3")
+    assert [look_up(life, address=each) for each in asked] == ["1", "2", None, "4"]
+    assert [look_up(life, address="Lia 5", gnr=171, bnr=each) for each in (1, 9)] == ["3", None]
+    assert [look_up(life, address=f"Haugen {n}", gnr=172, bnr=2) for n in (4, 6)] == ["5", None]
+
+
+def test_a_letter_in_its_own_column_follows_the_house(life):
+    load(life, {"number": "1", "address": "Oscar 2. gate 2", "letter": "B"})
+
+    assert look_up(life, address="Oscar 2. gate 2B") == "1"

@@ -27,6 +27,7 @@ meters:
   recorded: Recorded
   source: Case or action
   withdraw: Delete this entry
+  withdraw_for_good: Yes, delete permanently
   correct: Correct the meter
   correct_help: The entry with the latest date counts. Without a date, you do not override what a case has reported. Correct the billing system too, or the fault returns with the next reading.
   cadastral_number: Cadastral number

@@ -27,6 +27,7 @@ meters:
   recorded: Registrert
   source: Sak eller handling
   withdraw: Slett opplysningen
+  withdraw_for_good: Ja, slett for godt
   correct: Rett måleren
   correct_help: Opplysningen med nyest dato gjelder. Uten dato overstyrer du ikke det en sak har meldt. Rett også i fakturasystemet, ellers kommer feilen tilbake med neste avlesning.
   cadastral_number: Matrikkelnummer

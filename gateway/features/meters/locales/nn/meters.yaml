@@ -27,6 +27,7 @@ meters:
   recorded: Registrert
   source: Sak eller handling
   withdraw: Slett opplysninga
+  withdraw_for_good: Ja, slett for godt
   correct: Rett målaren
   correct_help: Opplysninga med nyast dato gjeld. Utan dato overstyrer du ikkje det ei sak har meldt. Rett òg i fakturasystemet, elles kjem feilen att med neste avlesing.
   cadastral_number: Matrikkelnummer

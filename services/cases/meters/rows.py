@@ -34,12 +34,13 @@ _IN_USE = (
     "montert",
     "installert",
     "ok",
-    "ja",
+    *("ja", "j", "yes", "y"),
     "active",
     "inuse",
     "true",
 )
-_TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}")
+_TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+ ]|og) ?\d{5}|\d{7} ?- ?\d{7}")
+"""One number may be written in groups, but of fewer digits."""
 _NOTHING = EMPTY | {"-", "\N{EN DASH}"}
 
 

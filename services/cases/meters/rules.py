@@ -131,6 +131,9 @@ def derive(facts: Sequence[Fact]) -> Meter:
     if any(each.reading for each in facts):
         facts = [x._replace(reading=None) if x.is_imported_zero else x for x in facts]
     meter, counted = _state(facts)
+    # A case at another place than the meter counts after all, if the meter was corrected to there.
+    confirmed = [x for x in facts if x.is_from_case and meter.place.may_be(x.place)]
+    counted = [*(each for each in confirmed if each not in counted), *counted]
     reading, read_on = _last_reading(counted, facts, _undated(facts, meter))
     is_imported = not all(each.is_from_case for each in facts)
     return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)

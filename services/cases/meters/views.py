@@ -51,7 +51,8 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
 def _is_match(typed: CadastralNumber | StreetAddress | None, place: Place) -> bool:
     """Return whether a meter is now where one of its facts was found."""
     if isinstance(typed, CadastralNumber):
-        return place.plot == f"{typed.gnr}/{typed.bnr}" and typed.fnr in (0, place.fnr)
+        is_part = typed.fnr in (0, place.fnr) and typed.snr in (0, place.snr)
+        return place.plot == f"{typed.gnr}/{typed.bnr}" and is_part
     if typed is None:
         return True
     address = street_of(place.address)

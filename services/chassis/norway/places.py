@@ -29,9 +29,10 @@ _CADASTRAL = re.compile(
 _EXTRA_WORDS = re.compile(
     r"[, ](?:norge|noreg|norway|kommune)\b(?! ?\d)|\b(?:(?:hus)?nr|nummer)(?=[.: ]{0,2}\d)"
     r"|\bno?-(?=\d{4})|\b\d{1,2}\.? ?(?:etg|etasje)\b"
-    r"|\b(?:oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)|(?<=\d) i (?=[^\W\d])"
+    r"|\b(?:oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)"
+    r"| (?:i (?!\d{4})|c/o\b|[muv][/.] ?(?=[^\W\d]{2})|u (?=et))"
 )
-"""The country, `nr.`, a floor, an entrance or a remark, none of which the register has."""
+"""The country, `nr.`, a floor, an entrance, a remark, or a word that looks like a house letter."""
 _PLOT = re.compile(rf"(?:{_LABEL.pattern}){{1,4}}\d{{1,5}}(?: ?[-/] ?\d{{1,5}}){{0,4}}")
 """A labelled cadastral number, or a part of one, within an address."""
 _FLAT_LABEL = r"\b(?:leil|leilighet|leilegheit|bolignr|bruksenhet)(?:[. ]{0,2}nr)?[.: ]{0,2}"

@@ -47,7 +47,9 @@ def test_a_correction_is_compared_with_the_old_meter_after_billing_has_repeated_
     assert [each.code for each in refusal.value.errors] == ["reading_too_low"]
 
 
-@pytest.mark.parametrize("number", ["90109 / 90209", "90018 og 90118", "7,1E+11"])
+@pytest.mark.parametrize(
+    "number", ["90109 / 90209", "90018 og 90118", "90018 90118", "6870447-6870448", "7,1E+11"]
+)
 def test_a_number_that_the_import_refuses_is_questioned_and_not_billed(life, number):
     assert doubts(life, "1000", 5, new_meter_number=number) == ["meter_number_unclear"]
     case = accept(life, on_paper(life, new=number))

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import pytest
+
 from services.cases.contract.operations.endings import ReopenNotice
-from services.cases.contract.operations.meters import ListMeters, ListMeterSwaps
-from tests.storage.lives.other_cases import PLACE
+from services.cases.contract.operations.meters import CorrectMeter, ListMeters, ListMeterSwaps
+from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, on_paper
 from tests.storage.lives.test_meters import ROW, load, look_up
 
@@ -60,6 +62,12 @@ def test_a_file_may_have_the_history_of_a_meter_that_was_moved(life):
     assert (look_up(life), look_up(life, address="Storgata 3")) == (None, "1000")
 
 
+def test_a_search_for_a_section_finds_only_its_meters(life):
+    load(life, *(ROW | {"number": n, "gnr": "164/123", "snr": n} for n in "12"))
+
+    assert [x.number for x in life.call("staff", ListMeters(q="164/123/0/2")).items] == ["2"]
+
+
 def test_the_zeros_of_a_search_count(life):
     load(life, *(ROW | {"number": each} for each in ("00017", "7100001", "7111")))
 
@@ -93,3 +101,16 @@ def test_a_letter_in_its_own_column_follows_the_house(life):
     load(life, {"number": "1", "address": "Oscar 2. gate 2", "letter": "B"})
 
     assert look_up(life, address="Oscar 2. gate 2B") == "1"
+
+
+@pytest.mark.parametrize(("given", "shown"), [("", 600), ("610", 610)])
+def test_a_jobs_reading_counts_once_staff_have_corrected_the_meters_place(life, given, shown):
+    load(
+        life, {"number": "1000", "address": "Feilveien 1", "reading": "100", "read_on": "1.1.2026"}
+    )
+    accept(life, on_paper(life))
+    day = str(days(-5))
+    right = {"address": PLACE["address"], "removed_on": day, "read_on": given and day}
+    meter = life.call("staff", CorrectMeter(number="1000", reading=given, **right)).meter
+
+    assert (meter.reading, meter.read_on, meter.has_conflict) == (shown, days(-5), False)

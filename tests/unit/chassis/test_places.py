@@ -43,6 +43,15 @@ from services.chassis.norway.places import parse_street
         ("Haugen gnr/bnr 171/1", "Haugen", "", ""),
         ("Haugen 171/1/17", "Haugen", "", ""),
         ("Einerlia 46 i kjeller", "Einerlia", "46", ""),
+        *(
+            (f"Einerlia 6 {remark}", "Einerlia", "6", "")
+            for remark in ("v/Hansen", "v/ Hansen", "u.etg", "u etg", "m/garasje", "c/o Hansen")
+        ),
+        ("Einerlia 6 m.fl.", "Einerlia", "6", ""),
+        ("Einerlia 6 i 2. etasje", "Einerlia", "6", ""),
+        ("Einerlia 6 B v/Hansen", "Einerlia", "6b", ""),
+        ("Einerlia 6 C/D", "Einerlia", "6c 6d", ""),
+        ("Einerlia 6 I 5003 Bergen", "Einerlia", "6i", ""),
         ("Einerlia 46, H101", "Einerlia", "46", "H0101"),
     ],
 )

@@ -129,7 +129,7 @@ field:
   meter_unit_unknown: "\"{value}\" is not cubic metres. Convert the reading, or leave the column out if it is not about the reading."
   meter_reading_zero: The register has another reading, so 0 counts as not read.
   meter_exists: The register already has a meter at this address. If {value} replaces it, report a swap.
-  meter_correction_outweighed: Give the correction a later date, delete the wrong row in the history, or correct the case that reported the meter.
+  meter_correction_outweighed: Give the date of the removal or of a later reading, delete the wrong row in the history, or correct the case that reported the meter.
   meter_reading_negative: A reading cannot be negative.
   meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
   meter_columns_differ: Differs from the address or the cadastral number in the same row.

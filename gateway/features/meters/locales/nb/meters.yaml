@@ -129,7 +129,7 @@ field:
   meter_unit_unknown: «{value}» er ikke kubikkmeter. Regn om standen, eller velg bort kolonnen hvis den ikke gjelder standen.
   meter_reading_zero: Registeret har en annen stand, så 0 regnes som ikke avlest.
   meter_exists: Registeret har allerede en måler på denne adressen. Hvis {value} erstatter den, meld det som et bytte.
-  meter_correction_outweighed: Gi rettelsen en senere dato, slett den gale raden i historikken, eller rett saken som meldte måleren.
+  meter_correction_outweighed: Oppgi datoen for nedtaket eller en senere avlesning, slett den gale raden i historikken, eller rett saken som meldte måleren.
   meter_reading_negative: Standen kan ikke være negativ.
   meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.

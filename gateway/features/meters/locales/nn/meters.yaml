@@ -129,7 +129,7 @@ field:
   meter_unit_unknown: «{value}» er ikkje kubikkmeter. Rekn om standen, eller vel bort kolonnen om han ikkje gjeld standen.
   meter_reading_zero: Registeret har ein annan stand, så 0 blir rekna som ikkje avlesen.
   meter_exists: Registeret har alt ein målar på denne adressa. Om {value} erstattar han, meld det som eit byte.
-  meter_correction_outweighed: Gi rettinga ein seinare dato, slett den gale rada i historikken, eller rett saka som melde målaren.
+  meter_correction_outweighed: Oppgi datoen for nedtaket eller ei seinare avlesing, slett den gale rada i historikken, eller rett saka som melde målaren.
   meter_reading_negative: Standen kan ikkje vere negativ.
   meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.

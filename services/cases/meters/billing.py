@@ -151,8 +151,10 @@ def _facts_of(line: MeterSwapView, today: date) -> list[Fact]:
     """Return the removal and the fitting. A meter that replaces itself stays in use."""
     place, day = Place.of(line.property), line.done_on
     old, new = _meters(line)
+    is_refitted = old == new and line.new_reading is None
+    at_fitting = line.old_reading if is_refitted else line.new_reading
     facts = (
         Fact(old, line.old_number, "removed", place, line.old_reading, day, day, today),
-        Fact(new, line.new_number, "fitted", place, line.new_reading, day, None, today),
+        Fact(new, line.new_number, "fitted", place, at_fitting, day, None, today),
     )
     return list({each.key: each for each in facts if each.key}.values())

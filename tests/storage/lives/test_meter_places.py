@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from gateway.features.meters.meter_file import read_meter_file
 from services.cases.contract.operations.endings import ReopenNotice
 from services.cases.contract.operations.meters import CorrectMeter, ListMeters, ListMeterSwaps
+from services.chassis.messages.tables import TableOptions
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, on_paper
 from tests.storage.lives.test_meters import ROW, load, look_up
@@ -114,3 +116,20 @@ def test_a_jobs_reading_counts_once_staff_have_corrected_the_meters_place(life, 
     meter = life.call("staff", CorrectMeter(number="1000", reading=given, **right)).meter
 
     assert (meter.reading, meter.read_on, meter.has_conflict) == (shown, days(-5), False)
+
+
+@pytest.mark.parametrize(("at_fitting", "shown"), [(None, 600), (601, 601)])
+def test_a_meter_that_is_fitted_again_has_the_jobs_reading(life, at_fitting, shown):
+    load(life, ROW)
+    accept(life, on_paper(life, new="1000", new_meter_reading=at_fitting))
+
+    [meter] = life.call("staff", ListMeters(q="1000")).items
+    assert (meter.reading, meter.read_on, meter.removed_on) == (shown, days(-5), None)
+
+
+def test_a_new_reading_gets_the_new_date():
+    header = b"Number;Adresse;Forrige stand;Avlest;Ny stand;Ny dato\n"
+    content = header + b"1;Lia 1;5;1.1.2025;9;1.1.2026\n"
+    [rows] = read_meter_file(content, TableOptions(), "nb").batches
+
+    assert (rows[2]["reading"], rows[2]["read_on"]) == ("9", "1.1.2026")

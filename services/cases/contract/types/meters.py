@@ -81,6 +81,7 @@ METER_COLUMNS = ColumnSpec(
         ],
         "unit": ["maleenhet", "enhet", "unit"],
         "read_on": [
+            "nydato",
             "avlesningsdato",
             "avlesingsdato",
             "avlestdato",
@@ -91,7 +92,6 @@ METER_COLUMNS = ColumnSpec(
             "avlesen",
             "readon",
             "readingdate",
-            "nydato",
             "dato",
         ],
         "removed_on": [

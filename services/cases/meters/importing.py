@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from itertools import combinations
 
@@ -72,7 +72,7 @@ class Import:
 
     def _add(self, known: list[Fact], lines: dict[int, Fact]) -> None:
         """Record a meter's rows. One that is ignored now may count after a swap is undone."""
-        *earlier, (line, last) = sorted(lines.items(), key=lambda each: _recency(each[1]))
+        *earlier, (line, last) = sorted(lines.items(), key=lambda x: _recency(x[1], lines.values()))
         rows = list(dict.fromkeys([*(fact for _, fact in earlier), last]))
         if earlier:
             self.counts["earlier"] += len(earlier)
@@ -111,6 +111,11 @@ class Import:
         self.listed[outcome].append(RefusedMeter(line=line, name=name, problems=[problem]))
 
 
-def _recency(row: Fact) -> tuple[date, bool, float]:
-    """Order a file's rows of one meter. Readings without dates rise, and a removal ends a day."""
-    return row.day or date.max, bool(row.removed_on), row.reading or 0
+def _recency(row: Fact, rows: Iterable[Fact]) -> tuple[date, int, float]:
+    """Order a file's rows of one meter. Readings without dates rise.
+
+    A removal ends its day, unless the meter is in use at another place that day: then it was moved.
+    """
+    in_use = (x for x in rows if not x.removed_on and x.day == row.day)
+    rank = row.removed_on and (1 if all(x.place.may_be(row.place) for x in in_use) else -1)
+    return row.day or date.max, rank or 0, row.reading or 0

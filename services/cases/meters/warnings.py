@@ -94,6 +94,8 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     expected = {each.key for each in ever_there} if returns_old_meter(shown) else there
     if old and meter_key(old) not in expected and (others or meter_key(old) in in_use):
         yield warning(case.type, OLD_METER, "meter_unknown", old)
+    if any(_was_removed_earlier(case, shown, x) for x in found if x.key == meter_key(old)):
+        yield warning(case.type, OLD_METER, "meter_removed", old)
     if new and others and OLD_METER not in asked_fields(case):
         yield warning(case.type, NEW_METER, "meter_exists", new)
     only = others[0] if len(others) == 1 else None  # the number may be mistyped
@@ -106,6 +108,14 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
         earliest = meter.read_on - BOOKED_WITHIN if meter.removed_on else meter.read_on
         if day < earliest.isoformat():
             yield warning(case.type, DAY_OF_WORK, "done_before_reading", day)
+
+
+def _was_removed_earlier(case: GuardedCase, shown: Values, meter: Meter) -> bool:
+    """Return whether the register's removal is too early to be billing's date of this job."""
+    if not meter.removed_on or returns_old_meter(shown):
+        return False
+    sent_on = local_day(case.row.submitted_at or case.work.now)
+    return (meter.removed_on + BOOKED_WITHIN).isoformat() < str(shown.get(DAY_OF_WORK) or sent_on)
 
 
 def _compared(case: GuardedCase, meter: Meter, reading: float) -> WarningCode | None:

@@ -32,6 +32,13 @@ def test_a_reading_is_compared_also_if_billing_has_booked_the_removal(life, read
     assert doubts(life, "1000", reading, fitted_on=str(days(-3))) == codes
 
 
+@pytest.mark.parametrize("address", ["Storgata 1", "Lia 9"])
+def test_a_meter_that_the_register_has_had_as_removed_for_months_is_questioned(life, address):
+    load(life, ROW | {"address": address, "removed_on": str(days(-100))})
+
+    assert doubts(life, "1000", 520, fitted_on=str(days(-3))) == ["meter_removed"]
+
+
 def test_a_correction_is_compared_with_the_old_meter_after_billing_has_repeated_the_swap(life):
     case, day = accept(life, on_paper(life)), str(days(-5))
     load(

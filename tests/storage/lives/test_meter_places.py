@@ -133,3 +133,12 @@ def test_a_new_reading_gets_the_new_date():
     [rows] = read_meter_file(content, TableOptions(), "nb").batches
 
     assert (rows[2]["reading"], rows[2]["read_on"]) == ("9", "1.1.2026")
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_meter_that_a_file_has_moved_on_one_day_is_in_use_at_its_new_place(life, step):
+    read = {"number": "1", "reading": "500", "read_on": "30.06.2026"}
+    rows = [read | {"address": "Lia 1", "removed_on": "30.06.2026"}, read | {"address": "Lia 2"}]
+    load(life, *rows[::step])
+
+    assert [look_up(life, address=f"Lia {n}") for n in (1, 2)] == [None, "1"]

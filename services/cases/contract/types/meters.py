@@ -75,8 +75,9 @@ METER_COLUMNS = ColumnSpec(
         "fnr": ["festenummer", "festenr", "fnr"],
         "snr": ["seksjonsnummer", "seksjonsnr", "snr"],
         "reading": [
+            *("nymalerstand", "nystand"),
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),
-            *("sisteavlesning", "avlesning", "nystand", "standm", "stand", "reading"),
+            *("sisteavlesning", "avlesning", "standm", "stand", "reading"),
             *("sistestandm", "avlesningm", "avleststand", "sluttstand", "tellerstand"),
         ],
         "unit": ["maleenhet", "enhet", "unit"],

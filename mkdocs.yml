@@ -45,6 +45,7 @@ nav:
   - Install and run:
       - Deployment: deployment.md
       - Fitting the portal to a utility: small-utilities.md
+      - Take all data out: leaving.md
       - Kubernetes: kubernetes.md
       - Settings: configuration.md
       - Mail: providers/mail.md

@@ -1,5 +1,7 @@
 # A production site in containers on one host; see docs/deployment.md. `entreprenorportalen site` runs it.
 #
+# A small site leaves out some of the services, with an override file in its folder (images/site_size.py).
+#
 # The TLS proxy is the only entry point. The portal's containers have a read-only root and no capabilities; persistent data is in
 # named volumes. Requires `docker compose` 2.30 or newer, for env files in `raw` format.
 #
@@ -8,7 +10,13 @@
 
 name: entreprenorportalen
 
+# Docker rotates no logs by default, and Engine 29 allows a container only 1,024 open files.
+x-container: &container
+  logging: { driver: json-file, options: { max-size: 10m, max-file: "5" } }
+  ulimits: { nofile: { soft: 16384, hard: 16384 } }
+
 x-process: &process
+  <<: *container
   pull_policy: never
   restart: unless-stopped
   read_only: true
@@ -19,6 +27,7 @@ x-process: &process
   networks: [inside, outside]
 
 x-task: &task
+  <<: *container
   pull_policy: never
   read_only: true
   tmpfs: [/tmp]
@@ -27,15 +36,15 @@ x-task: &task
   restart: "no"
   networks: [inside]
 
-# `up --build` skips an inactive profile, so a tool is built when it is run.
+# `site up` builds the tools. A build asks the registry about its base image, so running a tool must not start one.
 x-tool: &tool
   <<: *task
   profiles: [tools]
-  pull_policy: build
 
 services:
   # Caddy obtains certificates automatically, for which ports 80 and 443 must be reachable.
   proxy:
+    <<: *container
     image: caddy:2.11.2
     env_file: [{ path: "${SITE:?}/checksums/proxy.env", required: false }]
     ports: ["80:80", "443:443"]
@@ -43,16 +52,17 @@ services:
       - ./proxy/Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
       - lifeline:/srv/lifeline:ro
-    # The lifeline must be created first, because a volume takes its owner from the first container that mounts it.
-    depends_on: [lifeline]
+    # The gateway must be created first, because a volume takes its owner from the first container that mounts it.
+    depends_on: [gateway]
     restart: unless-stopped
     networks: { edge: {}, outside: { ipv4_address: 172.30.78.2 } }
 
   # The same major version as Debian 12, which the tests and the tools image's pg_dump use.
   postgres:
+    <<: *container
     image: postgres:15.18-bookworm
     env_file: [{ path: "${SITE:?}/checksums/postgres.env", required: false }]
-    command: [postgres, -c, max_connections=120, -c, shared_buffers=256MB]
+    command: [postgres, -c, max_connections=120, -c, log_min_duration_statement=2s, -c, shared_buffers=256MB]
     environment:
       POSTGRES_PASSWORD_FILE: /run/site/password
       POSTGRES_INITDB_ARGS: >-
@@ -73,6 +83,7 @@ services:
 
   # RABBITMQ_TAG is for a site whose volume is newer than the tested version; start.sh refuses to downgrade it.
   rabbitmq:
+    <<: *container
     image: rabbitmq:${RABBITMQ_TAG:-4.2.5}
     env_file: [{ path: "${SITE:?}/checksums/rabbitmq.env", required: false }]
     entrypoint: [sh, /etc/rabbitmq/start.sh, /var/lib/rabbitmq/mnesia, docker-entrypoint.sh]
@@ -95,6 +106,7 @@ services:
   # The store for OBJECT_STORE=own. Its master, volume and filer ports have no authentication, so they listen on loopback. The S3
   # gateway's gRPC port has none either and cannot be bound separately, so only the holders of the S3 key are on its network.
   s3:
+    <<: *container
     image: chrislusf/seaweedfs:4.18
     env_file: [{ path: "${SITE:?}/checksums/s3.env", required: false }]
     command:
@@ -319,7 +331,7 @@ services:
     depends_on:
       topology: { condition: service_completed_successfully }
 
-  # docker compose run --rm backup [restore [NAME]].
+  # docker compose run --rm backup [check [NAME] | restore [NAME]]
   backup:
     <<: *tool
     build: { context: .., dockerfile: deploy/images/Containerfile, target: tools }
@@ -358,7 +370,17 @@ services:
       - lifeline:/data/lifeline:ro
     networks: [inside, outside, scanning, storage]
 
+  # The second step of `site export`.
+  export:
+    <<: *tool
+    image: entreprenorportalen.invalid/doctor
+    entrypoint: [python, -m, deploy.export]
+    env_file: [{ path: "${SITE:?}/env/backup.env", format: raw }]
+    volumes: ["files:/data/objects:ro"]
+    networks: [inside, outside, storage]
+
   prometheus:
+    <<: *container
     image: prom/prometheus:v3.5.0
     env_file: [{ path: "${SITE:?}/checksums/prometheus.env", required: false }]
     volumes:
@@ -369,6 +391,7 @@ services:
 
   # Mails each alarm to ALARMS_TO.
   alertmanager:
+    <<: *container
     image: prom/alertmanager:v0.28.1
     env_file: [{ path: "${SITE:?}/checksums/alertmanager.env", required: false }]
     command: [--config.file=/etc/alertmanager/site.json]
@@ -378,6 +401,7 @@ services:
 
   # The dashboard, reachable only from the host: http://127.0.0.1:3000, user admin.
   grafana:
+    <<: *container
     image: grafana/grafana:12.0.0
     env_file: [{ path: "${SITE:?}/checksums/grafana.env", required: false }]
     environment:

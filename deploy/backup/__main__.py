@@ -1,8 +1,8 @@
-"""`python -m deploy.backup save` and `python -m deploy.backup restore [NAME]`.
+"""`python -m deploy.backup save`, `check [NAME]` and `restore [NAME]`.
 
 SUPERUSER_URL, OBJECT_STORE, SPOOL_DIR and LIFELINE_DIR locate the data, and BACKUPS the backups.
 The two folders are optional, because replicated gateways share theirs with no other process.
-The portal can run during a backup but must be stopped for a restore.
+The portal can run during a backup or a check, but must be stopped for a restore.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from pathlib import Path
 from psycopg2 import Error as DatabaseError
 
 from deploy.backup import databases, reports, stored_files
-from deploy.backup.folder import Backups, NoBackup
+from deploy.backup.folder import Backup, Backups, NoBackup
 from deploy.backup.snapshot import consistent_snapshot
 from deploy.postgres.roles import DATABASES
 from deploy.postgres.server import ProgramFailed, Server
@@ -68,10 +68,7 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
         raise StillRunning(
             f"Stop the portal first; these clients are connected: {', '.join(users)}."
         )
-    contents = {
-        database: databases.restore_to_temporary(server, database, backup.database(database))
-        for database in DATABASES
-    }
+    contents = _restore_to_temporary(server, backup)
     differing = databases.differences(backup.contents, contents)
     if differing:
         return f"Nothing was replaced: verification failed for {', '.join(differing)}.", False
@@ -91,6 +88,34 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     return "\n".join(
         [*lines, *(f"missing or damaged in the backup: {key}" for key in lost)]
     ), not lost
+
+
+def check(backups: Backups, name: str) -> tuple[str, bool]:
+    """Restore a backup beside the databases, and read its files. Return as `restore` does.
+
+    A damaged file is copied again if the store has it, since a backup skips files that it has.
+    """
+    server, backup = Server.at(os.environ["SUPERUSER_URL"]), backups.find(name)
+    try:
+        contents = _restore_to_temporary(server, backup)
+    finally:
+        for database in DATABASES:
+            databases.drop_temporary(server, database)
+    store = store_from(os.environ["OBJECT_STORE"], create=False)
+    damaged = stored_files.damaged(backups.objects, backup.files)
+    lost = stored_files.repair(store, backups.objects, damaged)
+    problems = [
+        *(f"differs when restored: {x}" for x in databases.differences(backup.contents, contents)),
+        *(f"missing or damaged in the backup: {key}" for key in lost),
+    ]
+    found = f"{_summary(contents)}, {len(backup.files)} files"
+    lines = [f"Checked {backup.folder}: {found}; {len(problems)} differences.", *problems]
+    lines += [f"was damaged, and has been copied again: {x}" for x in damaged if x not in lost]
+    return "\n".join(lines), not problems
+
+
+def _restore_to_temporary(server: Server, backup: Backup) -> dict[str, databases.Contents]:
+    return {x: databases.restore_to_temporary(server, x, backup.database(x)) for x in DATABASES}
 
 
 def _folder(setting: str) -> Path | None:
@@ -117,8 +142,11 @@ def main(arguments: list[str]) -> int:
                 message, succeeded = save(backups, datetime.now(UTC)), True
             case ["restore", *name] if len(name) < 2:
                 message, succeeded = restore(backups, "".join(name))
+            case ["check", *name] if len(name) < 2:
+                message, succeeded = check(backups, "".join(name))
             case _:
-                message, succeeded = "usage: python -m deploy.backup save | restore [NAME]", False
+                usage = "usage: python -m deploy.backup save | check [NAME] | restore [NAME]"
+                message, succeeded = usage, False
     except (DatabaseError, NoBackup, OSError, ProgramFailed, StillRunning) as error:
         message, succeeded = str(error).strip(), False
     (sys.stdout if succeeded else sys.stderr).write(f"{message}\n")

@@ -72,14 +72,16 @@ def connected_clients(server: Server) -> list[str]:
 def restore_to_temporary(server: Server, database: str, file: Path) -> Contents:
     """Restore a dump under a temporary name, and return its row counts and checksums."""
     temporary = _temporary_name(database)
-    server.execute(
-        "postgres",
-        f"DROP DATABASE IF EXISTS {temporary}",
-        create_database_statement(database, called=temporary),
-    )
+    drop_temporary(server, database)
+    server.execute("postgres", create_database_statement(database, called=temporary))
     server.run("pg_restore", "--exit-on-error", f"--dbname={temporary}", str(file))
     with server.connected(temporary) as connection:
         return contents(connection)
+
+
+def drop_temporary(server: Server, database: str) -> None:
+    """Drop what `restore_to_temporary` created, if it exists."""
+    server.execute("postgres", f"DROP DATABASE IF EXISTS {_temporary_name(database)}")
 
 
 def swap_in(server: Server, database: str) -> None:

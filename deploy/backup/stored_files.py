@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
@@ -44,6 +45,28 @@ def restore(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) 
         except (NoSuchObject, Damaged):
             lost.append(key)
     return lost
+
+
+def damaged(kept: ObjectStore, sizes: Mapping[str, int]) -> Sizes:
+    """Read the listed objects, and return those that are missing or have another size or hash."""
+    return {key: size for key, size in sizes.items() if not _is_intact(kept, key, size)}
+
+
+def repair(source: ObjectStore, kept: ObjectStore, sizes: Mapping[str, int]) -> list[str]:
+    """Replace the listed objects by those of the source. Return the keys that it cannot replace."""
+    lost = damaged(source, sizes)
+    for key in sizes.keys() - lost.keys():
+        kept.put(key, source.get(key))
+    return list(lost)
+
+
+def _is_intact(store: ObjectStore, key: str, size: int) -> bool:
+    found, digest = store.head(key), hashlib.sha256()
+    if found is None or hash_in(key) is None:  # without a hash, a later backup may have replaced it
+        return found is not None
+    for chunk in store.get(key):
+        digest.update(chunk)
+    return (found.size, digest.hexdigest()) == (size, hash_in(key))
 
 
 def _copy(source: ObjectStore, target: ObjectStore, key: str, size: int) -> int:

@@ -1,4 +1,4 @@
-"""Alertmanager's configuration. Standard library only."""
+"""The mail account for alarms, and Alertmanager's configuration. Standard library only."""
 
 import json
 from collections.abc import Mapping
@@ -11,13 +11,18 @@ IMPLICIT_TLS_PORT = "465"
 """The only port on which Alertmanager uses implicit TLS."""
 
 
+def alarm_account(site: Mapping[str, str]) -> dict[str, Any]:
+    """Return the mail account for alarms, with some of the `KEYS`. Raises CannotStart."""
+    return {"port": 587, "from": site["MAIL_FROM"]} | (_own_account(site) or _portal_account(site))
+
+
 def alarm_mails(site: Mapping[str, str]) -> dict[str, Any]:
     """Return an Alertmanager configuration that emails alarms every 4 hours. Raises CannotStart."""
-    account = _own_account(site) or _portal_account(site)
-    port = str(account.get("port", 587))
+    account = alarm_account(site)
+    port = str(account["port"])
     smtp: dict[str, Any] = {
         "smtp_smarthost": f"{account['host']}:{port}",
-        "smtp_from": account.get("from", site["MAIL_FROM"]),
+        "smtp_from": account["from"],
     }
     if account.get("user"):
         smtp["smtp_auth_username"] = account["user"]
@@ -44,9 +49,9 @@ def _own_account(site: Mapping[str, str]) -> dict[str, Any]:
 def _portal_account(site: Mapping[str, str]) -> dict[str, Any]:
     user, password, port = site["SMTP_USER"], site["SMTP_PASSWORD"], site["SMTP_PORT"]
     if user and not password and json_object(site, "MAIL_OAUTH"):
-        raise CannotStart("Alertmanager cannot use MAIL_OAUTH. Give it a server in ALARMS_SMTP.")
+        raise CannotStart("Alarm mails cannot use MAIL_OAUTH. Give them a server in ALARMS_SMTP.")
     if site["SMTP_TLS"] == "implicit" and port != IMPLICIT_TLS_PORT:
-        raise CannotStart("Alertmanager has implicit TLS on port 465 only. Set ALARMS_SMTP.")
+        raise CannotStart("Alarm mails have implicit TLS on port 465 only. Set ALARMS_SMTP.")
     host, ca = site["SMTP_HOST"], site["MAIL_CA"]
     return {"host": host, "port": port, "user": user, "password": password, "ca": ca}
 

@@ -32,8 +32,10 @@ compat_api_enforce_docker_hub = false
 network_backend = "netavark"
 """
 DOCKER = """#!/bin/sh
-[ "$1" = compose ] && shift
-# The images are already built, and Docker's builder is unavailable.
+[ "$1" = compose ] || exec podman "$@"
+shift
+# Docker's builder is unavailable. The images are already built, or ON_BUILD provides them.
+[ "$*" = "--profile tools build" ] && exec sh -c "${ON_BUILD:-true}"
 for each; do shift; [ "$each" = --build ] || set -- "$@" "$each"; done
 exec docker-compose "$@"
 """

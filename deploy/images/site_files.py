@@ -13,6 +13,7 @@ from deploy.images.alarm_mail import alarm_mails
 from deploy.images.kubernetes_files import kubernetes_files
 from deploy.images.kubernetes_site import read_cluster
 from deploy.images.site_settings import container_environment, deployed, env_file, read_site
+from deploy.images.site_size import OVERRIDE, override
 from deploy.local.keys import ensure_keys
 from deploy.local.paths import PRIVATE_MODE, ROOT, DataFolder
 from deploy.local.processes import TOOLS
@@ -31,6 +32,7 @@ from services.chassis.objects.address import MOVING
 # The folder is private, but its files are world-readable: the containers' users have ids unknown to
 # the host and must read the mounted files.
 READABLE_INSIDE = 0o644
+TRAVERSABLE_INSIDE = 0o755
 IN_CONTAINER = DataFolder(Path("/data"))
 
 
@@ -71,7 +73,7 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
     """
     cluster = read_cluster(site)
     secrets = open_secrets(folder)
-    site = with_own_store(site, secrets)
+    sized, site = override(site), with_own_store(site, secrets)
     instance = Instance(
         data=IN_CONTAINER,
         port=0,
@@ -88,6 +90,7 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
         "s3/s3.json": json.dumps(s3_users(secrets), indent=2),
         "alertmanager/site.json": json.dumps(alarm_mails(site), indent=2),
         "grafana/password": secrets["grafana"],
+        OVERRIDE: json.dumps(sized, indent=2),
     }
     environments = {
         process.name: container_environment(process, instance, site)
@@ -101,16 +104,24 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
     return files
 
 
+def compose_services() -> dict[str, Any]:
+    """Return the services of compose.yaml by name."""
+    return dict(yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())["services"])
+
+
+def mounted_paths(service: Mapping[str, Any], site: Path) -> list[Path]:
+    """Return the files and folders that a container mounts from the site and the checkout."""
+    roots = {"${SITE:?}": site, ".": ROOT / "deploy"}
+    volumes = (each.partition("/") for each in service.get("volumes", []))
+    mounted = [roots[root] / rest.partition(":")[0] for root, _, rest in volumes if root in roots]
+    return [path for each in mounted for path in (each, *sorted(each.rglob("*")))]
+
+
 def checksums(site: Path) -> dict[str, str]:
     """Return an env file for each container, with a hash of the files that compose.yaml mounts."""
-    deploy, files = ROOT / "deploy", {}
-    for name, service in yaml.safe_load((deploy / "compose.yaml").read_text())["services"].items():
-        roots = {"${SITE:?}": site, ".": deploy}
-        volumes = (each.partition("/") for each in service.get("volumes", []))
-        mounted = [
-            roots[root] / rest.partition(":")[0] for root, _, rest in volumes if root in roots
-        ]
-        paths = [path for each in mounted for path in (each, *sorted(each.rglob("*")))]
+    files = {}
+    for name, service in compose_services().items():
+        paths = mounted_paths(service, site)
         if paths and "profiles" not in service:
             digest = hashlib.sha256(b"\0".join(x.read_bytes() for x in paths if x.is_file()))
             files[f"checksums/{name}.env"] = f"MOUNTED_FILES_SHA256={digest.hexdigest()}\n"
@@ -128,6 +139,11 @@ def write(site_file: Path, folder: DataFolder) -> None:
         key.chmod(READABLE_INSIDE)
     _write_all(folder, site_files(site, folder))
     _write_all(folder, checksums(folder.root))
+    for service in compose_services().values():
+        for path in mounted_paths(service, folder.root):  # a strict umask would hide them
+            wanted = TRAVERSABLE_INSIDE if path.is_dir() else READABLE_INSIDE
+            if path.stat().st_mode & wanted != wanted:
+                path.chmod(path.stat().st_mode | wanted)
 
 
 def _write_all(folder: DataFolder, files: Mapping[str, str]) -> None:

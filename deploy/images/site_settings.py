@@ -24,6 +24,7 @@ SITE_SETTINGS = (
     "PUBLIC_URL",
     "OPERATOR_URL",
     "UTILITY",
+    "SIZE",
     "TRUSTED_PROXIES",
     "OBJECT_STORE",
     "ARCHIVE",
@@ -74,6 +75,7 @@ OPTIONAL = {
     **dict.fromkeys((*TWILIO, "LIFELINE_PHONES"), ""),
     **dict.fromkeys(("VONAGE", "SVEVE", "HEARTBEAT", "TEST_ALARMS", "NOTICE_LISTS"), "{}"),
     "WEBHOOK_TARGETS": "{}",
+    "SIZE": "large",
     "ARCHIVE": "folder:/data/archive",
     "SMTP_TLS": "auto",
     "SMTP_CONNECTIONS": "3",
@@ -97,7 +99,7 @@ MAY_BE_EMPTY = (
 )
 
 # Placeholders from `site.example`. A value that still contains one is rejected.
-EXAMPLES = (".example", "ACCESS:SECRET", "0000000")
+EXAMPLES = (".example", "ACCESS:SECRET", "+4700000000", "0" * 32)
 
 # Sandbox URLs, omitted in production so that the client libraries use the real services.
 STAND_INS = ("TWILIO_BASE_URL", "SANDBOX_URL")
@@ -145,7 +147,10 @@ def read_site(path: Path) -> dict[str, str]:
     unknown = sorted(set(site) - known)
     if unknown:
         raise CannotStart(f"{path} has unknown settings: {', '.join(unknown)}.")
-    copied = [name for name, value in site.items() if any(each in value for each in EXAMPLES)]
+    if site["SIZE"] not in ("small", "large"):
+        raise CannotStart(f"SIZE in {path} must be small or large.")
+    public = {name: value for name, value in site.items() if name != "SMTP_PASSWORD"}
+    copied = [name for name, value in public.items() if any(each in value for each in EXAMPLES)]
     if copied:
         raise CannotStart(f"{path} still has the example's {', '.join(copied)}.")
     return site

@@ -40,7 +40,7 @@ WRITTEN_TO = ("objects", "staging", "archive", "spool", "lifeline", "backups")
 RUN_OPTIONS = ("--network=host", "--ulimit=nofile=1024:1024", "--ulimit=nproc=500:500")
 READY_WITHIN = 120.0
 MAIN_JOB = ("-m", "pytest", "-q", "tests/journeys/test_main_job_api.py")
-SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_documented_commands.py")
+SITE = ("-m", "pytest", "-q", "-s", "-rs", "tests/proofs/test_compose_site.py")
 
 
 def build_and_test() -> int:

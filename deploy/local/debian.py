@@ -104,6 +104,8 @@ MAIL_SERVERS = (
     Package("dovecot-imapd", Path("/usr/lib/dovecot/imap").exists),
 )
 """For the tests against real mail servers; without them those are skipped."""
+RSYNC = (_program("rsync"),)
+"""For the tests of `site copy-backups`."""
 GDAL = (Package("gdal-bin", lambda: shutil.which("ogrinfo") is not None),)
 """GDAL, for the test that opens an as-built package."""
 STRACE = (_program("strace"),)
@@ -127,9 +129,9 @@ def missing(packages: tuple[Package, ...]) -> list[str]:
 
 
 def ensure_for_system_tests() -> None:
-    """Install a browser, GDAL, and the optional packages of `make up`."""
+    """Install a browser, GDAL, rsync, and the optional packages of `make up`."""
     _install_optional()
-    install(CHROMIUM + GDAL)
+    install(CHROMIUM + GDAL + RSYNC)
 
 
 def ensure_for_proofs() -> None:

@@ -4,23 +4,25 @@ from __future__ import annotations
 
 import argparse
 import os
-import shutil
+import re
 import subprocess
+import sys
 from pathlib import Path
 
-from deploy.images.site_settings import read_site
+from deploy.images.trial import USER
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
-from deploy.local.paths import ROOT
-from deploy.site.folder import COMMAND, DEFAULT_BACKUPS, SiteFolder
+from deploy.local.paths import PRIVATE_MODE
+from deploy.site import backups, starting
+from deploy.site.compose import RUN, compose
+from deploy.site.folder import DEFAULT_BACKUPS, DEFAULT_CRON_FILE, SiteFolder
 from deploy.site.instructions import instructions
 from deploy.site.questions import QUESTIONS, ask
+from deploy.site.watch import watch
 
-SET_UP = ("exec", "-T", "identity", "python", "-m", "services.identity.set_up")
 WRAPPED = {
     "doctor": ("check the servers and providers", ("run", "--rm", "doctor")),
-    "backup": ("take a backup now", ("run", "--rm", "-T", "backup")),
-    "set-up": ("change or add a utility, or invite an administrator", SET_UP),
+    "set-up": ("change or add a utility, or invite an administrator", starting.SET_UP),
     "compose": ("run any `docker compose` command on the site", ()),
 }
 """Commands that pass their arguments on: the help text, and the start of the Compose command."""
@@ -31,95 +33,154 @@ def arguments() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="entreprenorportalen site", allow_abbrev=False)
     default = os.environ.get("SITE") or "/etc/entreprenorportalen"
     parser.add_argument("--folder", type=Path, default=default, help=f"default: {default}")
-    commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
+    command = parser.add_subparsers(dest="command", required=True, metavar="COMMAND").add_parser
     variables = " ".join(f"{x.source}: {x.prompt}." for x in QUESTIONS if x.is_secret)
-    add = commands.add_parser(
-        "init", help="create the site", epilog=f"Environment. {variables}"
-    ).add_argument
+    init = command("init", help="create the site", epilog=f"Environment. {variables}")
     for question in QUESTIONS:
         if not question.is_secret:
-            add(question.source, help=question.prompt)
+            init.add_argument(question.source, help=question.prompt)
+    add = init.add_argument
+    add("--size", choices=("small", "large"), help="small (the default) fits a host with 4 GB")
+    add("--sms-sender", type=_sender, help="the name on SMS from Sveve")
     add("--set", action="append", default=[], metavar="KEY=VALUE", help="any key of site.env")
-    add("--backups", type=Path, help=f"backup folder (default: {DEFAULT_BACKUPS})")
-    add(
-        "--cron-file",
-        type=Path,
-        default="/etc/cron.d/entreprenorportalen",
-        help="default: %(default)s",
-    )
-    commands.add_parser("up", help="build and start the site, or apply a change to site.env")
-    commands.add_parser("upgrade", help="take a backup, pull the newest release and start it")
+    add = command("up", help="start the site, or apply a change to site.env").add_argument
+    add("--force", action="store_true", help="start although a restore has failed")
+    command("upgrade", help="take a backup, pull the newest release and start it")
+    command("backup", help="take a backup now")
+    add = command("copy-backups", help="copy every backup off the host").add_argument
+    add("destination", help="a folder, or USER@HOST:FOLDER")
+    add = command("check-backup", help="check that a backup can be restored").add_argument
+    add("name", nargs="?", default="", help="default: the newest")
+    restore = command("restore", help="restore a backup, on this host or a new one")
+    add = restore.add_argument
+    add("name", nargs="?", default="", help="default: the newest")
+    add("--from", dest="source", help="a copy of the backups: a folder, or USER@HOST:FOLDER")
+    add("--site-copy", type=Path, help="on a new host, your copy of the site folder")
+    add("--yes", action="store_true", help="do not ask before replacing the data")
+    for add in (init.add_argument, restore.add_argument):
+        add("--backups", type=Path, help=f"backup folder (default: {DEFAULT_BACKUPS})")
+        add("--cron-file", type=Path, help=f"default: {DEFAULT_CRON_FILE}")
+    add = command("export", help="write a utility's data in open formats").add_argument
+    add("target", type=Path, metavar="folder", help="a new or empty folder")
+    add("--utility", help="default: UTILITY in site.env")
+    add = command("watch", help="check backups, disks and processes, and mail alarms").add_argument
+    add("--test-mail", action="store_true", help="only send a test mail")
     for name, (purpose, _) in WRAPPED.items():
-        commands.add_parser(name, help=purpose, add_help=False)
+        command(name, help=purpose, add_help=False)
     return parser
+
+
+def _sender(text: str) -> str:
+    if not re.fullmatch("[A-Za-z0-9]{3,11}", text):
+        raise argparse.ArgumentTypeError("use 3 to 11 letters from A to Z, or digits")
+    return text
 
 
 def init(site: SiteFolder, chosen: argparse.Namespace) -> None:
     """Create the site, or keep an existing `site.env`, and print what to enter elsewhere."""
+    answers = [vars(chosen).get(each.name) for each in QUESTIONS]
     if not site.file.exists():
-        site.create(ask(vars(chosen)), dict(each.partition("=")[::2] for each in chosen.set))
-    elif chosen.set or any(vars(chosen).get(each.name) for each in QUESTIONS):
+        _create(site, chosen)
+    elif any((*answers, *chosen.set, chosen.size, chosen.sms_sender)):
         raise CannotStart(f"{site.file} exists. Edit it, and run `site up`.")
-    else:
-        site.generate()
-    if chosen.backups:
-        site.remember(backups=str(chosen.backups.resolve()))
-    site.schedule_backups(chosen.cron_file)
+    _remember_places(site, chosen)
+    site.generate()
+    site.schedule()
     echo(f"{site.root} holds the settings and secrets. Keep a copy, separate from the backups.")
-    echo(f"cron saves a backup to {site.facts['backups']} nightly. Copy those off this machine.\n")
-    echo("\n".join(instructions(read_site(site.file))))
+    echo(f"cron saves a backup to {site.backups} nightly; `site copy-backups` copies them away.\n")
+    echo("\n".join(instructions(site.settings)))
     echo("\nNext: ./entreprenorportalen site up")
 
 
-def up(site: SiteFolder) -> None:
-    """Start the containers. The first time, also create the utility and print the invitation."""
-    site.generate()
-    compose(site, "up", "--build", "--detach")
-    if options := site.facts.get("set_up"):
-        compose(site, *SET_UP, *options)
-        site.remember(set_up=None)
+def _create(site: SiteFolder, chosen: argparse.Namespace) -> None:
+    """Write `site.env`. If it is refused, it remains only where its answers were typed."""
+    more = dict(each.partition("=")[::2] for each in chosen.set)
+    if broken := [name for name, value in more.items() if not value.isprintable()]:
+        raise CannotStart(f"{', '.join(broken)} must be on one line.")
+    options = {"size": chosen.size or "small", "sms_sender": chosen.sms_sender or ""}
+    site.create(ask(vars(chosen)) | options, more)
+    try:
+        site.generate()
+    except CannotStart as error:
+        if not sys.stdin.isatty():
+            site.file.unlink()
+            raise
+        _remember_places(site, chosen)
+        advice = f"Your answers are in {site.file}. Correct it, and run `site init` alone."
+        raise CannotStart(f"{error} {advice}") from None
 
 
-def upgrade(site: SiteFolder) -> None:
-    """Back up and update. Nothing changes if the backup fails."""
-    compose(site, *WRAPPED["backup"][1])
-    git = ("git", "--no-pager", "-C", str(ROOT))
-    subprocess.run([*git, "log", "-1", "--format=To roll back, check out %H."], check=True)
-    subprocess.run([*git, "pull", "--ff-only"], check=True)
-    # A new process, so that the new release writes its own settings.
-    subprocess.run([str(COMMAND), "site", "--folder", str(site.root), "up"], check=True)
+def _remember_places(site: SiteFolder, chosen: argparse.Namespace) -> None:
+    cron_file = chosen.cron_file or Path(site.facts.get("cron_file", DEFAULT_CRON_FILE))
+    folder = chosen.backups or site.backups
+    site.remember(backups=str(folder.resolve()), cron_file=str(cron_file.resolve()))
 
 
-def compose(site: SiteFolder, *command: str) -> None:
-    """Run `docker compose` on the site. Raises CannotStart, CalledProcessError."""
-    if shutil.which("docker") is None:
-        raise CannotStart("Docker is missing: https://docs.docker.com/engine/install/")
-    environment = {**os.environ, "SITE": str(site.root), "BACKUPS": site.facts["backups"]}
-    subprocess.run(
-        ["docker", "compose", *command], cwd=ROOT / "deploy", env=environment, check=True
-    )
+def export(site: SiteFolder, target: Path, utility: str | None) -> None:
+    """Write the journal for an archive, and then everything else. See docs/leaving.md."""
+    if target.exists() and any(target.iterdir()):
+        raise CannotStart(f"{target} is not empty. Name a new folder, or empty this one.")
+    target.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
+    os.chown(target, USER, USER)
+    run = (*RUN, "--no-deps", f"--volume={target.resolve()}:/export")
+    chosen = f"--utility={utility or site.settings['UTILITY']}"
+    journal = ("python", "-m", "services.documents.export_archive", "/export/archive")
+    try:
+        compose(site, *run, "documents", *journal, chosen)
+    finally:  # one damaged file must not hold back the rest
+        compose(site, *run, "export", "/export", chosen)
+
+
+def run(site: SiteFolder, chosen: argparse.Namespace, rest: list[str]) -> int:
+    """Run a subcommand on an existing site, and return its exit status."""
+    match chosen.command:
+        case "up":
+            with site.locked():
+                starting.up(site, force=chosen.force)
+        case "upgrade":
+            compose(site, *RUN, "backup")
+            starting.upgrade(site)
+        case "backup":
+            backups.backup(site, *rest)
+        case "copy-backups":
+            backups.copy(site, chosen.destination)
+        case "check-backup":
+            compose(site, *RUN, "backup", "check", *chosen.name.split())
+        case "restore":
+            _remember_places(site, chosen)
+            with site.locked():
+                backups.restore(site, chosen.name, chosen.source, is_sure=chosen.yes)
+        case "export":
+            export(site, chosen.target, chosen.utility)
+        case "watch":
+            return watch(site, test_mail=chosen.test_mail)
+        case name:
+            compose(site, *WRAPPED[name][1], *rest)
+    return 0
 
 
 def main(argv: list[str]) -> int:
     """Run a subcommand and return its exit status. Raises CannotStart."""
     parser = arguments()
     chosen, rest = parser.parse_known_args(argv)
-    if rest and chosen.command not in WRAPPED:
+    if rest and chosen.command not in (*WRAPPED, "backup"):
         parser.error(f"unknown: {' '.join(rest)}")
     site = SiteFolder(chosen.folder.resolve())
     try:
         if chosen.command == "init":
             init(site, chosen)
-        elif not site.file.exists():
-            raise CannotStart(f"{site.file} does not exist. Run `site init` first.")
-        elif chosen.command in WRAPPED:
-            compose(site, *WRAPPED[chosen.command][1], *rest)
-        else:
-            {"up": up, "upgrade": upgrade}[chosen.command](site)
+            return 0
+        if chosen.command == "restore" and chosen.site_copy:
+            backups.adopt(site, chosen.site_copy)
+        if not site.file.exists():
+            advice = "Add --site-copy." if chosen.command == "restore" else "Run `site init` first."
+            raise CannotStart(f"{site.file} does not exist. {advice}")
+        return run(site, chosen, rest)
     except subprocess.CalledProcessError as error:
         return error.returncode
     except PermissionError as error:
         raise CannotStart(f"No access to {error.filename}. Run the command as root.") from None
+    except OSError as error:
+        raise CannotStart(str(error)) from None
     except EOFError:
         raise CannotStart("Cancelled; nothing was written.") from None
-    return 0

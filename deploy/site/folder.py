@@ -2,26 +2,31 @@
 
 from __future__ import annotations
 
+import fcntl
 import json
 import os
 import re
 import secrets
 import shlex
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from deploy.backup.folder import Backups
 from deploy.images.site_files import write
-from deploy.images.site_settings import TWILIO
+from deploy.images.site_settings import TWILIO, read_site
 from deploy.images.trial import USER
-from deploy.local.failure import CannotStart
 from deploy.local.paths import PRIVATE_MODE, ROOT, DataFolder
 
 COMMAND = ROOT / "entreprenorportalen"
 EXAMPLE = ROOT / "deploy" / "images" / "site.example"
 DEFAULT_BACKUPS = "/var/backups/entreprenorportalen"
+DEFAULT_CRON_FILE = "/etc/cron.d/entreprenorportalen"
+MAX_SENDER = 11
+JOBS = {"backup": "30 1 * * *", "watch": "*/5 * * * *"}
 
 
 @dataclass(frozen=True)
@@ -35,33 +40,61 @@ class SiteFolder:
         return self.root / "site.env"
 
     @property
+    def settings(self) -> dict[str, str]:
+        """The contents of `site.env`. Raises CannotStart."""
+        return read_site(self.file)
+
+    @property
     def facts(self) -> dict[str, Any]:
-        """`backups` is a folder. `set_up` has options until the utility has been created."""
+        """What the commands have stored. `set_up` has options until the utility is created."""
         stored = self.root / "site.json"
         return {"backups": DEFAULT_BACKUPS} | (
             json.loads(stored.read_text()) if stored.exists() else {}
         )
 
+    @property
+    def backups(self) -> Path:
+        return Path(self.facts["backups"])
+
+    @property
+    def backup_names(self) -> list[str]:
+        """The complete backups on this host, oldest first."""
+        return [each.folder.name for each in Backups(self.backups).whole()]
+
+    @property
+    def backup_failure(self) -> Path:
+        """A file that says what went wrong in the last backup, if anything did."""
+        return self.root / "backup.failed"
+
+    @contextmanager
+    def locked(self) -> Iterator[None]:
+        """Mark the site as being started or restored, after any other such command has ended."""
+        with self.file.open() as file:
+            fcntl.flock(file, fcntl.LOCK_EX)
+            yield
+
+    @property
+    def is_locked(self) -> bool:
+        with self.file.open() as file, suppress(BlockingIOError):
+            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+            return False
+        return True
+
     def remember(self, **facts: Any) -> None:
-        """Update `site.json`."""
-        (self.root / "site.json").write_text(json.dumps(self.facts | facts, indent=2))
+        """Update `site.json`. A full disk leaves it unchanged."""
+        draft = self.root / f"site.json.{os.getpid()}"
+        draft.write_text(json.dumps(self.facts | facts, indent=2))
+        draft.replace(self.root / "site.json")
 
     def create(self, answers: Mapping[str, str], more: Mapping[str, str]) -> None:
-        """Write `site.env` with the example's comments. Raises CannotStart, and leaves no file."""
+        """Write `site.env` with the example's comments, without checking it."""
         values = _settings(answers) | dict(more)
-        if broken := [name for name, value in values.items() if not value.isprintable()]:
-            raise CannotStart(f"{', '.join(broken)} must be on one line.")
         pairs = [line.partition("=") for line in EXAMPLE.read_text("utf-8").splitlines()]
         lines = [name + sign + values.pop(name, value) for name, sign, value in pairs]
         lines += [f"{name}={value}" for name, value in values.items()]
         self.root.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
         self.file.touch(mode=0o600)
         self.file.write_text("\n".join(lines) + "\n", "utf-8")
-        try:
-            self.generate()
-        except CannotStart:
-            self.file.unlink()
-            raise
         names = ("name", "duty_phone", "administrator")
         self.remember(set_up=[f"--{name.replace('_', '-')}={answers[name]}" for name in names])
 
@@ -69,17 +102,22 @@ class SiteFolder:
         """Write the containers' settings. Existing secrets are reused."""
         write(self.file, DataFolder(self.root))
 
-    def schedule_backups(self, cron_file: Path) -> None:
-        """Create the backup folder and a nightly job, unless the job exists. Needs root."""
-        backups = Path(self.facts["backups"])
-        backups.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
-        os.chown(backups, USER, USER)
-        command = shlex.join([str(COMMAND), "site", "--folder", str(self.root), "backup"])
-        job = f"{command} > {shlex.quote(str(self.root / 'backup.log'))} 2>&1".replace("%", r"\%")
-        if not cron_file.exists():
-            cron_file.parent.mkdir(exist_ok=True)
-            cron_file.write_text(f"PATH=/usr/local/bin:/usr/bin:/bin\n30 1 * * * root {job}\n")
-            cron_file.chmod(0o644)
+    def schedule(self) -> None:
+        """Create the backup folder, and the cron jobs that the site lacks. Needs root."""
+        self.backups.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
+        os.chown(self.backups, USER, USER)
+        cron = Path(self.facts.get("cron_file", DEFAULT_CRON_FILE))
+        if not (cron.exists() or "cron_file" in self.facts):  # 0.4 did not store where it is
+            return
+        text = cron.read_text() if cron.exists() else "PATH=/usr/local/bin:/usr/bin:/bin\n"
+        for name, times in JOBS.items():
+            command = shlex.join([str(COMMAND), "site", "--folder", str(self.root), name])
+            log = shlex.quote(str(self.root / f"{name}.log"))
+            if name not in text.split():
+                text += f"{times} root {command} > {log} 2>&1\n".replace("%", r"\%")
+        cron.parent.mkdir(exist_ok=True)
+        cron.write_text(text)
+        cron.chmod(0o644)
 
 
 def _settings(answers: Mapping[str, str]) -> dict[str, str]:
@@ -89,11 +127,12 @@ def _settings(answers: Mapping[str, str]) -> dict[str, str]:
     sveve = {
         "user": user,
         "password": password,
-        "sender": code[:11].title(),
+        "sender": answers["sms_sender"] or _sender_of(answers["name"]),
         "report_secret": secrets.token_urlsafe(),
     }
     return {
         "UTILITY": code,
+        "SIZE": answers["size"],
         "PUBLIC_URL": f"https://{answers['host']}",
         "OPERATOR_URL": f"https://ansatt.{answers['host']}",
         "DUTY_PHONE_SHOWN": answers["duty_phone"],
@@ -111,6 +150,19 @@ def _settings(answers: Mapping[str, str]) -> dict[str, str]:
 
 def _code_of(name: str) -> str:
     """Derive the utility's code from the first word of its name: `vadso` from `Vadsø kommune`."""
+    return next((word[:30] for word in _words(name) if len(word) > 1), "vannverk")
+
+
+def _sender_of(name: str) -> str:
+    """Derive an SMS sender of 3 to 11 letters: `OvreEiker` from `Øvre Eiker kommune`."""
+    sender, *rest = [word.title() for word in _words(name)] or ["Vannverket"]
+    for word in rest:
+        if len(sender + word) > MAX_SENDER:
+            break
+        sender += word
+    return (sender if len(sender) > 2 else f"{sender}Vann")[:MAX_SENDER]
+
+
+def _words(name: str) -> list[str]:
     plain = unicodedata.normalize("NFKD", name.lower().replace("ø", "o").replace("æ", "ae"))
-    word = re.search("[a-z]{2,30}", plain.encode("ascii", "ignore").decode())
-    return word[0] if word else "vannverk"
+    return re.findall("[a-z]+", plain.encode("ascii", "ignore").decode())

@@ -16,8 +16,13 @@ def instructions(site: Mapping[str, str]) -> Iterator[str]:
     yield "DNS records, with this machine's public address (and AAAA records, if it has IPv6):"
     for name in ("PUBLIC_URL", "OPERATOR_URL"):
         yield f"  {urlsplit(site[name]).hostname}.  IN A  ADDRESS"
+    yield "Open ports 80 and 443 to this machine. Both are needed for the TLS certificate."
     domain = site["MAIL_FROM"].partition("@")[2]
     yield f"The SPF and DKIM records of {domain} must cover mail from {site['SMTP_HOST']}."
+    if site["SMTP_HOST"] == "smtp.office365.com" and not json_object(site, "MAIL_OAUTH"):
+        yield "Microsoft 365 is retiring passwords. Set up OAuth: docs/providers/mail.md."
+    if sender := json_object(site, "SVEVE").get("sender"):
+        yield f"SMS are sent from the name {sender}. To change it, edit SVEVE in site.env."
     if secret := json_object(site, "SVEVE").get("report_secret"):
         yield f"At Sveve, delivery reports (POST):\n  {home}/hooks/sveve/{secret}"
     if token := site["TWILIO_AUTH_TOKEN"]:

@@ -30,6 +30,8 @@ class Question:
     prompt: str
     parse: Callable[[str], str]
     """Returns the normalised answer, or raises ValueError."""
+    advice: str
+    """What to change in a refused answer."""
     is_secret: bool = False
 
     @property
@@ -39,36 +41,85 @@ class Question:
 
 
 def _host(text: str) -> str:
-    host = text.removeprefix("https://").rstrip("/").lower().encode("idna").decode()
-    if not _HOST.fullmatch(host) or "." not in host:
+    host = re.sub(r"^https?://", "", text.lower()).rstrip("/").encode("idna").decode()
+    if not _HOST.fullmatch(host) or "." not in host or ".example" in host:
         raise ValueError
     return host
 
 
 def _server(text: str) -> str:
-    host, _, port = text.partition(":")
-    if not 0 < int(port or 587) < 65536:
+    host, _, port = re.sub(r"^smtps?://", "", text.lower()).replace(" ", ":").partition(":")
+    number = int(port.strip(":/") or (465 if text.lower().startswith("smtps:") else 587))
+    if not 0 < number < 65536:
         raise ValueError
-    return f"{_host(host)}:{int(port or 587)}"
+    return f"{_host(host)}:{number}"
 
 
-def _login(text: str) -> str:
-    if text and not all(text.partition(":")):
+def _email(text: str) -> str:
+    user, _, domain = re.sub(r"^[^<>]*<|>$", "", text).rpartition("@")
+    if not user.isascii():
+        raise ValueError
+    return TypeAdapter(Email).validate_python(f"{user}@{_host(domain)}")
+
+
+def _line(text: str) -> str:
+    if not text.isprintable():
         raise ValueError
     return text
 
 
-_email = TypeAdapter(Email).validate_python
+def _login(text: str) -> str:
+    if text and not all(_line(text).partition(":")):
+        raise ValueError
+    return text
+
+
+_ONE_ADDRESS = "Write one real address, such as post@nordvik.no, with no æ, ø or å before the @."
 QUESTIONS = (
-    Question("name", "The utility's name", TypeAdapter(Name).validate_python),
-    Question("duty_phone", "Its emergency number, shown on every page", parse_shown_phone),
-    Question("administrator", "The administrator's email address, which also gets alarms", _email),
-    Question("host", "The portal's host name, such as va.nordvik.no", _host),
-    Question("smtp", "The mail server, as HOST or HOST:PORT", _server),
-    Question("mail_from", "The address that the portal sends from", _email),
-    Question("smtp_password", "That address's password, if the server needs one", str, True),
     Question(
-        "sveve_login", "For SMS, a Sveve account as USER:API-PASSWORD; or empty", _login, True
+        "name",
+        "The utility's name",
+        TypeAdapter(Name).validate_python,
+        "Write a short name on one line, such as Nordvik Vann.",
+    ),
+    Question(
+        "duty_phone",
+        "Its emergency number, shown on every page",
+        parse_shown_phone,
+        "Write one Norwegian number, such as 55 50 00 98, and no other text.",
+    ),
+    Question(
+        "administrator",
+        "The administrator's email address, which also gets alarms",
+        _email,
+        _ONE_ADDRESS,
+    ),
+    Question(
+        "host",
+        "The portal's host name, such as va.nordvik.no",
+        _host,
+        "Write a real DNS name with a dot in it, and no path or port.",
+    ),
+    Question(
+        "smtp",
+        "The mail server, as HOST or HOST:PORT",
+        _server,
+        "Write a real host name with a dot in it, such as smtp.nordvik.no:587.",
+    ),
+    Question("mail_from", "The address that the portal sends from", _email, _ONE_ADDRESS),
+    Question(
+        "smtp_password",
+        "That address's password, if the server needs one",
+        _line,
+        "Write it on one line.",
+        is_secret=True,
+    ),
+    Question(
+        "sveve_login",
+        "For SMS, a Sveve account as USER:API-PASSWORD; or empty",
+        _login,
+        "Write the user, a colon and the API password, or nothing.",
+        is_secret=True,
     ),
 )
 
@@ -92,6 +143,6 @@ def _answer(question: Question, flags: Mapping[str, Any], *, may_prompt: bool) -
         with suppress(ValueError):
             return question.parse((given or "").strip())
         if not may_prompt:
-            raise CannotStart(f"{question.source} is not valid. {question.prompt}.")
-        echo("That is not valid.")
+            raise CannotStart(f"{question.source} is not valid. {question.advice}")
+        echo(question.advice)
         given = None

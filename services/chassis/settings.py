@@ -54,6 +54,8 @@ class ProcessSettings(BaseSettings):
     """RPC calls that one service process handles concurrently."""
     handlers: int = 4
     """Events that one service process handles concurrently."""
+    run_relay: bool = False
+    """Whether a service runs its own outbox relay, as a child process. A small site sets it."""
     inbox_attempts: int = 6
     """Attempts before a failing event is parked for an administrator to replay."""
     inbox_first_delay: float = 0.5

@@ -26,7 +26,7 @@ from services.chassis.clock import OSLO
 from services.chassis.db import audit, inbox
 from services.chassis.db.tables import AuditHead
 from services.identity.contract.types.enums import StaffRole
-from tests.journeys import installed
+from tests.journeys import exported, installed
 from tests.journeys.cases import sent_in
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import read, the_letter
@@ -242,3 +242,26 @@ def test_no_process_has_logged_an_error(demo: Description) -> None:
         # The heartbeat compares the moved clock with the modification time of the lifeline's file.
         lines = [line for line in lines if '{"parts": ["lifeline"], "event"' not in line]
     assert [line for line in lines if PROBLEM.search(line)] == []
+
+
+def test_the_export_has_every_case_file_and_meter(log_in, demo, tmp_path):
+    staff = log_in["caseworker"]
+    cases = every(staff, "/cases")
+    shown = [x for case in cases for x in every(staff, f"/cases/{case['case_id']}/documents")]
+    tables = exported.run_and_read(demo, tmp_path)
+
+    assert {x["number"] for x in tables["cases"]} >= {x["number"] for x in cases}
+    files = {x["document_id"]: x for x in tables["documents"]}
+    accepted = [x for x in shown if x["state"] == "accepted"]
+    assert {x["document_id"] for x in accepted} <= files.keys()
+    assert {x["document_id"] for x in accepted if x["journal_number"]} <= {
+        x["document_id"] for x in tables["journal"]
+    }
+    for document in accepted[::50]:
+        assert (tmp_path / files[document["document_id"]]["path"]).read_bytes() == read(
+            staff, document
+        )
+    meters = {(x["number"], x["reading"]) for x in every(staff, "/operator/meters")}
+    assert {(x["number"], x["reading"]) for x in tables["meters"]} == meters
+    assert {x["case_id"] for x in tables["journal"]} <= {x["case_id"] for x in tables["cases"]}
+    assert "argon2" not in str(tables["users"])

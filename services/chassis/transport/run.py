@@ -25,6 +25,7 @@ from services.chassis.db.transaction import begin, engine  # noqa: E402
 from services.chassis.logging import logger, set_up  # noqa: E402
 from services.chassis.messages import Actor  # noqa: E402
 from services.chassis.metrics import INBOX_PARKED, INBOX_WAITING  # noqa: E402
+from services.chassis.relay.child import RelayChild  # noqa: E402
 from services.chassis.settings import settings  # noqa: E402
 from services.chassis.transport import names  # noqa: E402
 from services.chassis.transport.event_handler import BACKLOG  # noqa: E402
@@ -107,6 +108,7 @@ def main(named: str) -> None:
     health.serve(settings().metrics_port, checks, stopping)
     eventlet.spawn(house.run)
     eventlet.spawn(tidying.run)
+    relay = RelayChild(service) if settings().run_relay else None
     runner.start()
     garbage.freeze_what_is_loaded()
     log.info("service_ready", service=service)
@@ -117,6 +119,8 @@ def main(named: str) -> None:
         except InterruptedError:
             continue
         break
+    if relay:
+        relay.stop()
     tracing.stop()
     log.info("service_stopped", service=service)
 

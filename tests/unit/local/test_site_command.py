@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import sys
@@ -10,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from deploy.local.failure import CannotStart
-from deploy.site import commands
+from deploy.site import commands, starting
 
 ANSWERS = {
     "name": "Vadsø kommune",
@@ -24,16 +25,18 @@ FLAGS = [f"--{name}={value}" for name, value in ANSWERS.items()]
 
 
 @pytest.fixture(autouse=True)
-def _machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("docker", "git", "portal"):
         (tmp_path / name).write_text(
-            f'#!/bin/sh\necho {name} "$@" >> {tmp_path}/calls\nexit $STATUS\n'
+            f'#!/bin/sh\necho {name} "$@" >> {tmp_path}/calls\n'
+            'case "$*" in *"ps --services"*) echo $RUNNING;; '
+            '*"${FAILS:-none}"*) exit 3;; esac\nexit $STATUS\n'
         )
         (tmp_path / name).chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
     monkeypatch.setenv("SITE", str(tmp_path / "site"))
-    monkeypatch.setattr(commands, "COMMAND", tmp_path / "portal")
-    monkeypatch.setattr(os, "chown", lambda *_: None)
+    monkeypatch.setattr(starting, "COMMAND", tmp_path / "portal")
+    monkeypatch.setattr(os, "chown", lambda *_, **__: None)
     monkeypatch.chdir(tmp_path)
 
 
@@ -66,7 +69,7 @@ def test_eight_prompts_give_a_site_that_a_second_init_keeps(
     ("flags", "cause"),
     [
         (FLAGS[1:], "--name"),
-        ([*FLAGS, "--smtp=post.test:port"], "--smtp"),
+        ([*FLAGS, "--smtp=post.test:port"], "--smtp.*such as"),
         ([*FLAGS, "--set=SMTP_USER=a\nb"], "SMTP_USER"),
         ([*FLAGS, "--set=TWILIO_FROM=+4759441111"], "TWILIO_ACCOUNT_SID"),
     ],
@@ -80,12 +83,72 @@ def test_a_bad_answer_is_named_and_leaves_no_site(flags: list[str], cause: str) 
 def test_only_the_first_up_creates_the_utility() -> None:
     init(*FLAGS)
     assert [commands.main(["up"]), commands.main(["up"])] == [0, 0]
-    calls = Path("calls").read_text().splitlines()
-    assert ["--name=Vadsø kommune" in each for each in calls] == [False, True, False]
+    assert sum("--name=Vadsø kommune" in each for each in calls()) == 1
+
+
+def calls():
+    """Return the calls since the last time, without Compose's name."""
+    lines = Path("calls").read_text().replace("docker compose ", "").splitlines()
+    Path("calls").unlink()
+    return lines
+
+
+def test_a_restart_builds_nothing_and_stops_nothing():
+    init(*FLAGS)
+    commands.main(["up"])
+    assert "--profile tools build" in calls()
+
+    commands.main(["up"])
+    assert [each for each in calls() if "build" in each or each.startswith("stop")] == []
+
+
+def test_up_on_a_site_of_0_4_stops_the_services_and_prints_the_steps(capsys):
+    init(*FLAGS, "--size=large")
+    Path("site/site.json").write_text(json.dumps({"backups": str(Path("backups").resolve())}))
+    commands.main(["up"])
+
+    build, stop, up = calls()[1:]
+    assert (build, up) == ("--profile tools build", "up --detach")
+    assert {"cases", "documents", "documents-inspector"} <= {*stop.split()} - {"gateway"}
+    printed = capsys.readouterr().out
+    assert re.findall(r"When upgrading to (\d\.\d)", printed)[0] == "0.5"
+    commands.main(["up"])
+    assert "upgrading" not in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
-    ("status", "endings"), [(0, ["backup", "%H.", "--ff-only", "up"]), (3, ["backup"])]
+    ("flag", "setting"),
+    [
+        ("--host=HTTP://VA.Vadsø.test", "PUBLIC_URL=https://va.xn--vads-jra.test"),
+        ("--smtp=smtp://post.test:25", "SMTP_PORT=25"),
+        ("--smtp=post.test 465", "SMTP_PORT=465"),
+        ("--mail-from=Vann <post@vadsø.no>", "MAIL_FROM=post@xn--vads-jra.no"),
+        ("--name=Øvre Eiker kommune", '"sender": "OvreEiker"'),
+        ("--name=Bø", '"sender": "BoVann"'),
+        ("--sms-sender=VadsoVA", '"sender": "VadsoVA"'),
+        ("--size=small", "SMTP_PASSWORD=00000000.example"),
+    ],
+)
+def test_ordinary_ways_to_write_an_answer_are_understood(monkeypatch, flag, setting):
+    monkeypatch.setenv("SMTP_PASSWORD", "00000000.example")
+    monkeypatch.setenv("SVEVE_LOGIN", "vadso:passord")
+    init(*FLAGS, flag)
+
+    assert setting in Path("site/site.env").read_text()
+
+
+def test_typed_answers_survive_a_refused_setting(monkeypatch):
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+    with pytest.raises(CannotStart, match="Your answers are in"):
+        init(*FLAGS, "--set=SIZE=tiny")
+    Path("site/site.env").write_text(Path("site/site.env").read_text().replace("=tiny", "=small"))
+
+    assert (commands.main(["init"]), commands.main(["up"])) == (0, 0)
+    assert "--name=Vadsø kommune" in calls()[-1]
+
+
+@pytest.mark.parametrize(
+    ("status", "endings"), [(0, ["backup", "restore", "--ff-only", "up"]), (3, ["backup"])]
 )
 def test_an_upgrade_needs_a_backup_first(
     monkeypatch: pytest.MonkeyPatch, status: int, endings: list[str]

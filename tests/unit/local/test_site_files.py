@@ -3,6 +3,7 @@ settings.
 """
 
 import json
+import os
 import re
 from pathlib import Path
 from typing import Any
@@ -12,7 +13,7 @@ import yaml
 
 from deploy.images.alarm_mail import alarm_mails
 from deploy.images.site_files import write
-from deploy.images.site_settings import at_server, deployed, read_site
+from deploy.images.site_settings import TWILIO, at_server, deployed, read_site
 from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT, DataFolder
 from deploy.local.processes import TOOLS, Process
@@ -60,7 +61,7 @@ def test_the_containers_are_the_processes_and_the_servers() -> None:
     servers = {"proxy", "postgres", "rabbitmq", "s3", "clamav", "freshclam"}
     watching = {"prometheus", "alertmanager", "grafana"}
     processes = {process.name for process in (*deployed(), *TOOLS)}
-    assert set(COMPOSE["services"]) == processes | servers | watching | {"doctor"}
+    assert set(COMPOSE["services"]) == processes | servers | watching | {"doctor", "export"}
 
 
 def test_tracing_variables_reach_the_long_running_containers(
@@ -119,7 +120,7 @@ def test_only_the_holders_of_the_stores_key_can_reach_it(site: DataFolder) -> No
     neighbours = {name for name, each in containers.items() if networks & set(each["networks"])}
     names = [process.name for process in (*deployed(), *TOOLS)]
     holders = {name for name in names if "OBJECT_STORE" in settings(site, name)}
-    assert neighbours - {"s3", "doctor"} == holders
+    assert neighbours - {"s3", "doctor", "export"} == holders
     assert all(COMPOSE["networks"][name] == {"internal": True} for name in networks)
 
 
@@ -177,7 +178,7 @@ def test_a_service_image_holds_no_other_service() -> None:
     text = (IMAGES / "Containerfile").read_text()
     for stage in re.split(r"^FROM base AS ", text, flags=re.M)[1:]:
         name = stage.split()[0]
-        copied = set(re.findall(r"^COPY services/(\w+)", stage, re.M))
+        copied = set(re.findall(r"^COPY (?:--\S+ )*services/(\w+)", stage, re.M))
         assert copied <= {name}
 
 
@@ -298,17 +299,67 @@ def test_a_changed_file_changes_the_environment_of_its_containers(site, filled_i
 
     before = environments()
     mounting = {name for name, each in COMPOSE["services"].items() if ":ro" in str(each)}
-    assert {name for name, text in before if "SHA256" in text} == mounting - {"doctor"}
+    assert {name for name, text in before if "SHA256" in text} == mounting - {"doctor", "export"}
     filled_in.write_text(filled_in.read_text() + "ALARMS_TO=vakt@annen.test\n")
     write(filled_in, site)
     assert {name for name, _ in environments() - before} == {"alertmanager"}
 
 
-def test_the_portals_images_are_never_pulled_and_tools_follow_the_checkout():
+def test_the_portals_images_are_never_pulled_and_a_tool_starts_no_build():
     built = {each["image"] for each in COMPOSE["services"].values() if "build" in each}
     assert all(image.partition("/")[0].endswith(".invalid") for image in built)
     for container in COMPOSE["services"].values():
-        if "profiles" in container:
-            assert (container["pull_policy"], "build" in container) == ("build", True)
-        elif container["image"] in built:
+        if "profiles" in container or container["image"] in built:
             assert container["pull_policy"] == "never"
+
+
+def test_every_container_has_limits_for_its_log_and_its_open_files():
+    for container in COMPOSE["services"].values():
+        assert container["logging"]["options"].keys() == {"max-size", "max-file"}
+        assert container["ulimits"]["nofile"]["soft"] > 1024
+
+
+def test_a_strict_umask_hides_nothing_from_the_containers(tmp_path, filled_in):
+    before = os.umask(0o077)
+    try:
+        write(filled_in, DataFolder(tmp_path / "site"))
+    finally:
+        os.umask(before)
+    copies = re.findall(
+        r"^COPY .*", (IMAGES / "Containerfile").read_text().split("AS base")[1], re.M
+    )
+
+    assert (tmp_path / "site" / "env").stat().st_mode & 0o777 == 0o755
+    assert [x for x in copies if "--from=" not in x and "--chmod=755" not in x] == []
+
+
+def running(site):
+    override = json.loads((site.root / "compose.json").read_text())["services"]
+    merged = {name: each | override.get(name, {}) for name, each in COMPOSE["services"].items()}
+    started = {name: each for name, each in merged.items() if "profiles" not in each}
+    assert {x for each in started.values() for x in each.get("depends_on", ())} <= started.keys()
+    return {name for name, each in started.items() if each["restart"] != "no"}
+
+
+@pytest.mark.parametrize(
+    ("more", "added"),
+    [
+        (dict.fromkeys(TWILIO, ""), set()),
+        ({}, {"lifeline"}),
+        ({**dict.fromkeys(TWILIO, ""), "HEARTBEAT": '{"url": "https://a.test"}'}, {"lifeline"}),
+        ({"OBJECT_STORE": "folder:/data/objects then own"}, {"lifeline", "s3"}),
+    ],
+)
+def test_a_small_site_runs_only_what_it_uses(tmp_path, more, added):
+    write(site_file(tmp_path, SIZE="small", **more), site := DataFolder(tmp_path / "site"))
+
+    servers = {"proxy", "postgres", "rabbitmq", "clamav", "freshclam"}
+    portal = {"gateway", "identity", "cases", "documents", "documents-inspector", "notify"}
+    assert running(site) == servers | portal | added
+
+
+def test_a_site_without_a_size_keeps_its_services(site, filled_in):
+    filled_in.write_text(re.sub(r"(?m)^SIZE=.*$", "", filled_in.read_text()))
+    write(filled_in, site)
+
+    assert len(running(site)) == 20

@@ -1,0 +1,1 @@
+"""The export of a utility's data in open formats; see docs/leaving.md."""

@@ -1,0 +1,152 @@
+"""Copies of backups, `site restore` and `site watch`, with real rsync and a real mail server."""
+
+from __future__ import annotations
+
+import shutil
+import ssl
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+import trustme
+from aiosmtpd.controller import Controller
+
+from deploy.local.failure import CannotStart
+from deploy.site import commands
+from tests.support.ports import free_port
+from tests.unit.local.test_site_command import FLAGS, calls, init, machine
+
+__all__ = ["machine"]
+pytestmark = pytest.mark.skipif(not shutil.which("rsync"), reason="`make test-deps` installs rsync")
+RUNNING = "proxy postgres rabbitmq clamav freshclam gateway identity cases documents notify"
+
+
+def saved(days_ago, folder="backups"):
+    name = f"{datetime.now(UTC) - timedelta(days=days_ago):%Y-%m-%dT%H%M%S}"
+    for file in (f"{name}/contents.json", f"objects/{days_ago}"):
+        Path(folder, file).parent.mkdir(parents=True, exist_ok=True)
+        Path(folder, file).write_text("{}")
+    return name
+
+
+def lose(name, days_ago):
+    shutil.rmtree(f"backups/{name}")
+    Path(f"backups/objects/{days_ago}").unlink()
+
+
+def names(folder):
+    return {each.name for each in Path(folder).iterdir()}
+
+
+@pytest.mark.parametrize(("days_ago", "remains"), [(31, False), (29, True)])
+def test_the_copy_loses_a_backup_only_when_it_has_expired(days_ago, remains):
+    init(*FLAGS)
+    old = saved(days_ago)
+    commands.main(["copy-backups", "nas"])
+    Path("nas/notes.txt").touch()
+    lose(old, days_ago)
+    new = saved(0)
+    assert commands.main(["backup"]) == 0
+
+    assert names("nas") == {new, "objects", "notes.txt", *[old] * remains}
+    assert names("nas/objects") == {"0", *[str(days_ago)] * remains}
+
+
+def test_a_new_site_does_not_delete_the_last_copy_of_a_lost_one():
+    init(*FLAGS)
+    lost = saved(40, "nas")
+    saved(0)
+    commands.main(["copy-backups", "nas"])
+    commands.main(["backup"])
+
+    assert lost in names("nas")
+    assert "40" in names("nas/objects")
+
+
+@pytest.fixture
+def restore():
+    """The command for a new host, after the old one was lost before its first start."""
+    init(*FLAGS)
+    Path("site").rename("usb")
+    Path("cron").unlink()
+    return ["restore", "--from=nas", "--site-copy=usb"]
+
+
+def test_one_command_restores_on_a_new_host_and_invites_nobody(restore):
+    saved(2, "nas")
+    newest = saved(1, "nas")
+    assert commands.main(restore) == 0
+
+    done = calls()
+    assert done.index(f"run --rm -T backup restore {newest}") < done.index("up --detach")
+    assert not [each for each in done if "set_up" in each]
+    assert names("backups") == names("nas")
+    assert Path("cron").read_text().count(" root ") == 2
+
+
+def test_after_a_failed_restore_no_empty_portal_starts_or_is_backed_up(restore, monkeypatch):
+    saved(1, "nas")
+    monkeypatch.setenv("FAILS", "backup restore")
+    assert commands.main(restore) == 3
+
+    for command in ("up", "backup"):
+        with pytest.raises(CannotStart, match="restore has not finished"):
+            commands.main([command])
+
+
+@pytest.mark.parametrize(("more", "cause"), [([], "--yes"), (["2020", "--yes"], "no backup 2020")])
+def test_a_running_site_is_not_stopped_for_a_restore_that_is_refused(more, cause):
+    init(*FLAGS)
+    saved(1)
+    with pytest.raises(CannotStart, match=cause):
+        commands.main(["restore", *more])
+
+    assert not Path("calls").exists()
+
+
+@pytest.fixture
+def mails(monkeypatch):
+    """Start a site whose disks have room, and collect the text of its alarms."""
+    received, authority, port = [], trustme.CA(), free_port()
+
+    class Handler:
+        async def handle_DATA(self, _server, _session, mail):  # noqa: N802 - aiosmtpd's hook
+            received.append(mail.content.decode())
+            return "250 OK"
+
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    authority.issue_cert("127.0.0.1").configure_cert(tls)
+    certificate = authority.cert_pem.bytes().decode().replace("\n", "\\n")
+    init(*FLAGS, f"--smtp=127.0.0.1:{port}", f"--set=MAIL_CA={certificate}")
+    commands.main(["up"])
+    monkeypatch.setenv("RUNNING", f"{RUNNING} documents-inspector")
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: (100, 50, 50))
+    server = Controller(Handler(), "127.0.0.1", port, tls_context=tls, require_starttls=True)
+    server.start()
+    yield received
+    server.stop()
+
+
+@pytest.mark.parametrize(
+    "problem", ["documents-inspector", "backup failed", "GB free", "No backup"]
+)
+def test_a_problem_is_mailed_once_and_so_is_its_end(mails, monkeypatch, problem):
+    assert (commands.main(["watch"]), mails) == (0, [])
+    with monkeypatch.context() as broken:
+        if problem == "backup failed":
+            broken.setenv("FAILS", "backup")
+            commands.main(["backup"])
+        elif problem == "GB free":
+            broken.setattr(shutil, "disk_usage", lambda _: (100, 86, 14))
+        elif problem == "No backup":
+            saved(2)
+        else:
+            broken.setenv("RUNNING", RUNNING)
+        assert [commands.main(["watch"]), commands.main(["watch"])] == [1, 1]
+    saved(0)
+    commands.main(["backup"])
+    assert commands.main(["watch"]) == 0
+
+    alarm, resolved = mails
+    assert problem in alarm.replace("=\r\n", "")
+    assert "Subject: Resolved" in resolved

@@ -16,7 +16,7 @@ from services.documents.contract.access_requests import (
 )
 from services.documents.letters import bodies
 from services.documents.letters.bodies import Block
-from services.documents.letters.letter import catalogue, letterhead_lines
+from services.documents.letters.letter import catalogue, letterhead_fields
 from services.documents.letters.typesetting import LAYOUT
 
 SECTIONS: tuple[Disclosure, ...] = ("released", "redacted", "withheld")
@@ -40,7 +40,7 @@ def compose_answer(
         "language": texts.language,
         "title": texts("access.title"),
         "sender": sender,
-        "letterhead": letterhead_lines(letterhead),
+        **letterhead_fields(letterhead),
         "date": [local.year, local.month, local.day],
         "recipient": [
             request.requester or texts("access.anonymous"),

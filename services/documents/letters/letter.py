@@ -91,7 +91,7 @@ def compose(
         "language": language,
         "title": title,
         "sender": sender,
-        "letterhead": letterhead_lines(letterhead),
+        **letterhead_fields(letterhead),
         "by_post": content.addressee is not None and not isinstance(content, AppealContent),
         "date": [local.year, local.month, local.day],
         "recipient": _recipient(content, texts),
@@ -117,9 +117,17 @@ def compose(
     )
 
 
+def letterhead_fields(letterhead: Mapping[str, str] | None) -> dict[str, Any]:
+    """Return the fields of a sheet that have the utility's address, colour and logo."""
+    brand = {
+        name: value for name, value in (letterhead or {}).items() if name in ("colour", "logo")
+    }
+    return {"letterhead": letterhead_lines(letterhead), **brand}
+
+
 def letterhead_lines(letterhead: Mapping[str, str] | None) -> list[str]:
     """Return the utility's postal address on one line, and its phone and e-mail on another."""
-    if not letterhead:
+    if not letterhead or "phone" not in letterhead:
         return []
     ways = _format(show_phone, letterhead["phone"]), letterhead["email"]
     return [", ".join(letterhead["postal_address"].splitlines()), " · ".join(ways)]

@@ -15,7 +15,7 @@ from services.chassis.i18n import LANGUAGES, BoundTexts, Language, show_date, sh
 from services.chassis.norway import postal_lines
 from services.documents.contract.types import RecordKind
 from services.documents.letters import bodies
-from services.documents.letters.letter import catalogue, letterhead_lines
+from services.documents.letters.letter import catalogue, letterhead_fields
 from services.documents.letters.typesetting import LAYOUT
 
 JOURNAL_LANGUAGE: Language = "nb"
@@ -115,9 +115,7 @@ def compose(
         "of": texts("common.of"),
     }
     if is_letter(record, case):
-        sheet |= _as_letter(record, case, texts, utility) | {
-            "letterhead": letterhead_lines(letterhead)
-        }
+        sheet |= _as_letter(record, case, texts, utility) | letterhead_fields(letterhead)
     kind = _kind(record)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
     journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import re
 from collections import deque
@@ -20,7 +21,7 @@ _ESCAPE = re.compile(r"\\u\{([0-9a-f]{1,6})\}")
 _VARIANT = re.compile(r"[\ufe00-\ufe0f\U0001f3fb-\U0001f3ff\U000e0020-\U000e01ef]")
 """Matches Unicode variation selectors, skin tones and tags, for which the fonts have no glyphs."""
 LAYOUTS = Path(__file__).with_name("layouts")
-LAYOUT = 4
+LAYOUT = 5
 """The layout version of new letters.
 
 Stored letters refer to their layout version, so add a new layout instead of editing an old one.
@@ -69,12 +70,15 @@ class Typesetter:
             compiler = typst.Compiler(
                 ignore_system_fonts=True, font_paths=self._font_folders, root=str(LAYOUTS)
             )
+        inputs = {"sheet": json.dumps(sheet, ensure_ascii=False)}
+        if logo := sheet.get("logo"):  # Typst cannot decode base64
+            inputs["logo"] = json.dumps(list(base64.b64decode(logo)))
         try:
             pdf = compiler.compile(
                 input=str(folder / f"{sheet['layout']}.typ"),
                 root=str(folder),
                 format="pdf",
-                sys_inputs={"sheet": json.dumps(sheet, ensure_ascii=False)},
+                sys_inputs=inputs,
                 pdf_standards=["ua-1", "a-2a"],
                 timestamp=sheet["timestamp"],
             )

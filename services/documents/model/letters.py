@@ -52,7 +52,7 @@ class Utility(Base):
     utility_id: Mapped[str] = mapped_column(primary_key=True)
     name: Mapped[str]
     letterhead: Mapped[dict[str, Any] | None]
-    """The postal address, phone and e-mail that its letters carry."""
+    """The postal address, phone and e-mail that its letters carry, and any colour and logo."""
     coordinate_system: Mapped[int]
     """The EPSG code of the coordinate system that the utility uses for surveys."""
     sequence: Mapped[int] = mapped_column(BigInteger)

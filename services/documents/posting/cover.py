@@ -8,7 +8,7 @@ from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.norway import postal_lines
 from services.documents.letters import bodies
-from services.documents.letters.letter import catalogue, letterhead_lines
+from services.documents.letters.letter import catalogue, letterhead_fields
 from services.documents.letters.records import JOURNAL_LANGUAGE
 from services.documents.letters.typesetting import LAYOUT
 from services.documents.model import CaseAccess, Document, Utility
@@ -35,7 +35,7 @@ def compose(work: Work, row: Document, case: CaseAccess) -> dict[str, Any]:
         "language": JOURNAL_LANGUAGE,
         "title": texts("by_post.cover.title"),
         "sender": utility.name,
-        "letterhead": letterhead_lines(utility.letterhead),
+        **letterhead_fields(utility.letterhead),
         "by_post": True,
         "date": [local.year, local.month, local.day],
         "recipient": _recipient(case),

@@ -108,6 +108,8 @@ def utility_configured(utility: Utility) -> UtilityConfigured:
         modules_off=list(view.modules_off),
         centre=view.centre,
         letterhead=view.letterhead,
+        theme=view.theme,
+        logo=utility.logo_picture or "",
     )
 
 

@@ -8,6 +8,7 @@ from services.chassis.db.work import Work
 from services.documents.contract.types import FirmDecision
 from services.documents.files.store import uploads
 from services.documents.letters import issuing
+from services.documents.letters.brand import brand
 from services.documents.letters.content import firm_decision
 from services.documents.store import cases, letters, practice
 from services.identity.contract.events.aggregates import FirmEvent
@@ -29,6 +30,7 @@ from services.identity.contract.events.utilities import UtilityConfigured
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
     """Store the utility's name, letterhead and coordinate system, unless newer ones are stored."""
     facts = event.model_dump(mode="json", include={"name", "coordinate_system", "letterhead"})
+    facts["letterhead"] = (facts["letterhead"] or {}) | brand(event.theme, event.logo) or None
     sequence = work.cause.sequence if work.cause else 0
     letters.upsert_utility(work.session, event.utility_id, sequence, **facts)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import ClassVar
 
 from services.chassis.messages import Event
-from services.identity.contract.types.utilities import Letterhead, MapCentre
+from services.identity.contract.types.utilities import Letterhead, MapCentre, Theme
 
 
 class UtilityConfigured(Event):
@@ -13,6 +13,7 @@ class UtilityConfigured(Event):
 
     aggregate_kind: ClassVar[str] = "utility"
     aggregate_field: ClassVar[str] = "utility_id"
+    unaudited: ClassVar[frozenset[str]] = frozenset({"logo"})
 
     utility_id: str
     name: str
@@ -32,3 +33,6 @@ class UtilityConfigured(Event):
     modules_off: list[str] = []
     centre: MapCentre | None = None
     letterhead: Letterhead | None = None
+    theme: Theme = "fjord"
+    logo: str = ""
+    """The uploaded picture in base64, if there is one."""

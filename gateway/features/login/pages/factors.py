@@ -38,9 +38,9 @@ MOBILE = f"{SECURITY}/mobil"
 async def show_app(request: Request, caller: SignedIn) -> Response:
     """Show the authenticator app's QR code. The app is not active until a code is confirmed."""
     factors = await require_recent_step_up(caller)
-    if factors.totp_since:
+    if factors.totp_since and request.method == "GET" and "flytt" not in request.query_params:
         return redirect(SECURITY)
-    begun = await caller.call(BeginTotp(), step=new_id())
+    begun = await caller.call(BeginTotp(replace=True), step=new_id())
     return await page(
         request,
         caller,

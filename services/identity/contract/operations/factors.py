@@ -37,6 +37,9 @@ class BeginTotp(Command[NewTotp]):
     step_up = "own_factor"
     secret_reply: ClassVar[bool] = True
 
+    replace: bool = False
+    """Whether an active app may be replaced. It works until the new one is confirmed."""
+
 
 class ConfirmTotp(Command[Nothing]):
     """Activate the authenticator app with its first code.

@@ -23,6 +23,8 @@ class Totp(Base):
     person_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"), primary_key=True)
     sealed_key: Mapped[str]
     """The TOTP key, encrypted with a key from the settings."""
+    next_sealed_key: Mapped[str | None]
+    """A key that replaces the active one when it is confirmed; `begun_at` is then its age."""
     last_step: Mapped[int] = mapped_column(BigInteger)
     """The latest 30-second time step whose code was used.
 

@@ -62,17 +62,19 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
     )
 
 
-def begin_totp(_request: BeginTotp, work: Work) -> NewTotp:
+def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
     """Generate a TOTP key, or reuse the pending one so that a reload keeps the QR code valid.
 
-    Raises OnHold, and FactorExists if an authenticator app is already active.
+    Raises OnHold, and FactorExists if an authenticator app is active and is not to be replaced.
     """
     ensure_not_on_hold(work)
     person = people.lock(work.session, work.actor.user_id)
     found = totps.of_person(work.session, person.person_id)
     if found is not None and found.confirmed_at is not None:
-        raise FactorExists
-    if found is not None and work.now < found.begun_at + TOTP_SETUP:
+        if not request.replace:
+            raise FactorExists
+        key = totps.begin_replacement(found, work.now)
+    elif found is not None and work.now < found.begun_at + TOTP_SETUP:
         key = at_rest.decrypt(person.person_id, found.sealed_key)
     else:
         key = totp.new_key()
@@ -89,7 +91,11 @@ def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
     ensure_not_on_hold(work)
     person_id = work.actor.user_id
     with guards.counted_try(work.session, guards.code_subject(person_id), work.now):
-        totps.use(work.session, person_id, request.code, work.now, first=True)
+        found = totps.of_person(work.session, people.lock(work.session, person_id).person_id)
+        if found is not None and found.confirmed_at is not None:
+            totps.confirm_replacement(found, request.code, work.now)
+        else:
+            totps.use(work.session, person_id, request.code, work.now, first=True)
     _caller(work).change_factor("totp_added")
     return Nothing()
 

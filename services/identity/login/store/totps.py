@@ -13,6 +13,7 @@ from services.identity.login.model.factors import Totp
 from services.identity.login.rules import totp
 from services.identity.login.store import at_rest
 from services.identity.login.store.codes import COMPARED
+from services.identity.people.rules.lifetimes import TOTP_SETUP
 
 
 def of_person(session: Session, person_id: str) -> Totp | None:
@@ -37,6 +38,25 @@ def begin(session: Session, person_id: str, key: str, at: datetime) -> None:
             index_elements=["person_id"], set_=fresh, where=Totp.confirmed_at.is_(None)
         )
     )
+
+
+def begin_replacement(found: Totp, at: datetime) -> str:
+    """Return the key that will replace an active app's; a new one, unless one is being set up."""
+    if found.next_sealed_key is None or at >= found.begun_at + TOTP_SETUP:
+        found.next_sealed_key, found.begun_at = at_rest.encrypt(found.person_id, totp.new_key()), at
+    return at_rest.decrypt(found.person_id, found.next_sealed_key)
+
+
+def confirm_replacement(found: Totp, code: str, at: datetime) -> None:
+    """Make the new key the active one. Raises FactorNotFound, WrongCode."""
+    if found.next_sealed_key is None or at >= found.begun_at + TOTP_SETUP:
+        raise FactorNotFound
+    COMPARED.labels("totp").inc()
+    step = totp.step_of(at_rest.decrypt(found.person_id, found.next_sealed_key), code, at)
+    if step is None:
+        raise WrongCode
+    found.sealed_key, found.next_sealed_key = found.next_sealed_key, None
+    found.last_step, found.confirmed_at = step, at
 
 
 def use(session: Session, person_id: str, code: str, at: datetime, *, first: bool = False) -> None:

@@ -98,6 +98,19 @@ def test_totp_logs_in_and_set_up_notifies_the_owner(
     assert isinstance(driver.refused(BeginTotp(), nora), FactorExists)
 
 
+def test_an_app_is_moved_only_when_the_new_one_is_confirmed(driver, nora, app) -> None:
+    new = pyotp.TOTP(driver.request(BeginTotp(replace=True), nora).secret)
+    assert isinstance(driver.refused(by_app(driver, code_of(new))), WrongCode)
+    assert isinstance(driver.refused(ConfirmTotp(code=code_of(app)), nora), WrongCode)
+    driver.request(by_app(driver, code_of(app)))
+
+    driver.request(ConfirmTotp(code=code_of(new)), nora)
+    assert isinstance(driver.refused(by_app(driver, code_of(new))), WrongCode)
+    driver.later(30)
+    assert isinstance(driver.refused(by_app(driver, code_of(app))), WrongCode)
+    assert driver.request(by_app(driver, code_of(new))).person.email == NORA
+
+
 def test_setting_it_up_ends_the_other_sessions(driver: Driver, nora: Actor) -> None:
     other = driver.log_in()
     made = pyotp.TOTP(driver.request(BeginTotp(), nora).secret)

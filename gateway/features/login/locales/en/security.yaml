@@ -37,6 +37,7 @@ security:
     since: Set up {day}
     remove: Remove app
     lead: An authenticator app, such as the one in your password manager, works even without a signal.
+    move: Move to a new phone
     scan: Scan the code with the app
     qr: QR code for setting up the app
     open: Open in an app on this device
@@ -50,7 +51,7 @@ security:
       one: One passkey
       other: "{count} passkeys"
     manage: Manage passkeys
-    lead: With a passkey you log in with your fingerprint, face or PIN, without a password or SMS. Nobody can trick you into giving it away.
+    lead: With a passkey you log in with your fingerprint, face or PIN, without a password or code. Nobody can trick you into giving it away.
     needs_password: Used together with your password. Once it has asked for your fingerprint, face or PIN at such a login, it works alone.
     yours: Your passkeys
     added: Added {day}
@@ -86,7 +87,7 @@ security:
     name: Password
     kept: Set
     change: Change password
-    lead: Your other sessions will end, and you will be notified by email and SMS. Passkeys must be used once with the new password, and any link to Ansattporten is removed.
+    lead: Your other sessions will end, and you will be notified. Passkeys must be used once with the new password, and any link to Ansattporten is removed.
     now: Current password
     new: New password
     rules: At least 10 characters. Do not use your name, your email address or a common password.

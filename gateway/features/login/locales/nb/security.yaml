@@ -37,6 +37,7 @@ security:
     since: Satt opp {day}
     remove: Fjern appen
     lead: En app for engangskoder, for eksempel i passordhvelvet ditt, virker også uten dekning.
+    move: Flytt til ny telefon
     scan: Skann koden med appen
     qr: QR-kode som setter opp appen
     open: Åpne i en app på denne enheten
@@ -50,7 +51,7 @@ security:
       one: Én passnøkkel
       other: "{count} passnøkler"
     manage: Se passnøkler
-    lead: Med en passnøkkel logger du inn med fingeravtrykk, ansikt eller PIN, uten passord og SMS. Ingen kan lure den fra deg.
+    lead: Med en passnøkkel logger du inn med fingeravtrykk, ansikt eller PIN, uten passord og kode. Ingen kan lure den fra deg.
     needs_password: Brukes sammen med passordet. Når den har bedt om fingeravtrykk, ansikt eller PIN ved én slik innlogging, holder den alene.
     yours: Passnøklene dine
     added: Lagt til {day}
@@ -86,7 +87,7 @@ security:
     name: Passord
     kept: Satt
     change: Bytt passord
-    lead: Andre økter avsluttes, og du får beskjed på e-post og SMS. Passnøkler må brukes sammen med det nye passordet én gang, og en kobling til Ansattporten fjernes.
+    lead: Andre økter avsluttes, og du får beskjed. Passnøkler må brukes sammen med det nye passordet én gang, og en kobling til Ansattporten fjernes.
     now: Nåværende passord
     new: Nytt passord
     rules: Minst ti tegn. Ikke navnet ditt, e-postadressen eller et vanlig passord.

@@ -37,6 +37,7 @@ security:
     since: Sett opp {day}
     remove: Fjern appen
     lead: Ein app for eingongskodar, til dømes i passordkvelvet ditt, verkar òg utan dekning.
+    move: Flytt til ny telefon
     scan: Skann koden med appen
     qr: QR-kode som set opp appen
     open: Opne i ein app på denne eininga
@@ -50,7 +51,7 @@ security:
       one: Éin passnøkkel
       other: "{count} passnøklar"
     manage: Sjå passnøklar
-    lead: Med ein passnøkkel loggar du inn med fingeravtrykk, ansikt eller PIN, utan passord og SMS. Ingen kan lure han frå deg.
+    lead: Med ein passnøkkel loggar du inn med fingeravtrykk, ansikt eller PIN, utan passord og kode. Ingen kan lure han frå deg.
     needs_password: Blir brukt saman med passordet. Når han har bede om fingeravtrykk, ansikt eller PIN ved éi slik innlogging, held han åleine.
     yours: Passnøklane dine
     added: Lagd til {day}
@@ -86,7 +87,7 @@ security:
     name: Passord
     kept: Sett
     change: Byt passord
-    lead: Andre økter blir avslutta, og du får beskjed på e-post og SMS. Passnøklar må brukast saman med det nye passordet éin gong, og ei kopling til Ansattporten blir fjerna.
+    lead: Andre økter blir avslutta, og du får beskjed. Passnøklar må brukast saman med det nye passordet éin gong, og ei kopling til Ansattporten blir fjerna.
     now: Noverande passord
     new: Nytt passord
     rules: Minst ti teikn. Ikkje namnet ditt, e-postadressa eller eit vanleg passord.

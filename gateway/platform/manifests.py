@@ -72,6 +72,8 @@ class ChapterEntry(Message):
     position: int
     module: Module | None = None
     """The module without which the chapter is left out of the contents."""
+    is_for_case_types: bool = False
+    """Whether the chapter is left out unless an offered case type names it as its `manual`."""
 
 
 class CasePart(Message):

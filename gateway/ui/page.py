@@ -72,6 +72,11 @@ def has_sms(request: Request) -> bool:
     return gateway_of(request).settings.telephony != "none"
 
 
+def features_off(request: Request, caller: Caller) -> frozenset[str]:
+    """Return the modules that are off, and `sms` if the site has no provider for it."""
+    return modules_off(request, caller) | (set() if has_sms(request) else {"sms"})
+
+
 def redirect(path: str) -> RedirectResponse:
     """Return a 303 redirect after a form post, so that a reload does not resubmit the form."""
     return RedirectResponse(path, SEE_OTHER)

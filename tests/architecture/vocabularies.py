@@ -10,6 +10,7 @@ from pydantic import BaseModel
 
 from gateway.emergency.receipt import ReceiptState
 from gateway.features.accounts.own_data import PARTS
+from gateway.features.administration.operator.readiness import REVIEWS
 from gateway.features.administration.readiness import POINTS
 from gateway.features.as_built import comparison as as_built
 from gateway.features.cases.main_action import BY_STATUS, PREPARE_APPEAL
@@ -341,6 +342,8 @@ CLOSED: dict[str, frozenset[str]] = {
     "ready.doctor.state.": frozenset(get_args(CheckState)),
     "ready.help.": frozenset(POINTS),
     "ready.point.": frozenset(POINTS),
+    "ready.review.help.": frozenset(REVIEWS),
+    "ready.review.name.": frozenset(REVIEWS),
     "without_sms.": frozenset(x for x in texts().keys("nb") if texts().has(f"without_sms.{x}")),
     "modules.about.": frozenset(MODULES),
     "modules.name.": frozenset(MODULES),

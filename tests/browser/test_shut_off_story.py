@@ -154,7 +154,7 @@ def accept_and_publish(zone: Window, order: str) -> None:
     zone.open("/dagens-jobber")
     look(zone.page, "day-with-draft")
     zone.page.click(f"main a[href='{path}']")
-    expect(zone.page.locator("main")).to_contain_text(re.compile("SMS eller e-post: [1-9]"))
+    expect(zone.page.locator("main")).to_contain_text(re.compile("får varsel: [1-9]"))
     look(zone.page, "draft-from-order")
     zone.page.get_by_label("alle godkjente foretak").uncheck()
     zone.press("Publiser nå")

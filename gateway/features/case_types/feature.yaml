@@ -1,16 +1,16 @@
 administration:
   - {href: /katalog, title: type_desk.title, lead: administration.types, group: casework, position: 20, roles: [administrator]}
 chapters:
-  - {slug: rorleggermelding, portal: contractor, group: apply, position: 30}
-  - {slug: forhandsuttalelse, portal: contractor, group: apply, position: 40}
-  - {slug: ledningskart, portal: contractor, group: apply, position: 50}
-  - {slug: tilknytning, portal: contractor, group: apply, position: 60}
-  - {slug: plugging, portal: contractor, group: apply, position: 70}
-  - {slug: hovedledninger, portal: contractor, group: apply, position: 90}
-  - {slug: paslipp-fett, portal: contractor, group: apply, position: 100}
-  - {slug: paslipp-olje, portal: contractor, group: apply, position: 110}
-  - {slug: utslipp, portal: contractor, group: apply, position: 120}
-  - {slug: vannposter, portal: contractor, group: apply, position: 130}
+  - {slug: rorleggermelding, portal: contractor, group: apply, position: 30, is_for_case_types: true}
+  - {slug: forhandsuttalelse, portal: contractor, group: apply, position: 40, is_for_case_types: true}
+  - {slug: ledningskart, portal: contractor, group: apply, position: 50, is_for_case_types: true}
+  - {slug: tilknytning, portal: contractor, group: apply, position: 60, is_for_case_types: true}
+  - {slug: plugging, portal: contractor, group: apply, position: 70, is_for_case_types: true}
+  - {slug: hovedledninger, portal: contractor, group: apply, position: 90, is_for_case_types: true}
+  - {slug: paslipp-fett, portal: contractor, group: apply, position: 100, is_for_case_types: true}
+  - {slug: paslipp-olje, portal: contractor, group: apply, position: 110, is_for_case_types: true}
+  - {slug: utslipp, portal: contractor, group: apply, position: 120, is_for_case_types: true}
+  - {slug: vannposter, portal: contractor, group: apply, position: 130, is_for_case_types: true}
   - {slug: sakstyper, portal: operator, group: running, position: 30}
   - {slug: sakstype-format, portal: operator, group: running, position: 40}
 help:

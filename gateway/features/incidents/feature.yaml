@@ -11,7 +11,7 @@ administration:
   - {href: /skjermer, title: screens.title, lead: screens.lead, group: access, position: 140, roles: [duty_officer, administrator]}
 urgent: [/hendelser*, /ny-hendelse, /tavle*, /api/v1/operator/incidents*]
 chapters:
-  - {slug: akutt, portal: contractor, group: around, position: 10, module: duty_centre}
+  - {slug: akutt, portal: contractor, group: around, position: 10}
   - {slug: vakt, portal: operator, group: duty, position: 10, module: duty_centre}
 help:
   contractor:

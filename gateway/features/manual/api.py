@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.manual.library import Library
+from gateway.features.manual.library import Library, manual_of
 from gateway.features.manual.printing import Printer
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import SANDBOX, THUMBNAIL_CACHE_SECONDS, disposition
@@ -59,12 +59,11 @@ class ManualText(Message):
 async def list_manual(
     http: Request, caller: Public, q: Annotated[str, Query(max_length=200)] = ""
 ) -> ManualRows:
-    manuals = gateway_of(http).part(Library)
+    manual = await manual_of(http, caller)
     if q.strip():
-        hits = await manuals.ask(caller, q)
+        hits = await gateway_of(http).part(Library).ask(caller, manual, q)
         return ManualRows(items=[_row(hit.chapter, hit.place) for hit in hits])
-    manual = await manuals.of(caller)
-    return ManualRows(items=[_row(chapter) for chapter in manual.chapters.values()])
+    return ManualRows(items=[_row(chapter) for chapter in manual.listed])
 
 
 @router.get(
@@ -75,7 +74,7 @@ async def list_manual(
 )
 async def print_manual(http: Request, caller: Public) -> Response:
     gateway = gateway_of(http)
-    manual = await gateway.part(Library).of(caller)
+    manual = await manual_of(http, caller)
     sender = (await gateway.part(SiteContextCache).get(caller.utility)).utility.name
     home = gateway.portals.url_of(caller.portal, caller.utility)
     pdf = await gateway.part(Printer).print(caller, manual, sender, home)
@@ -105,7 +104,7 @@ async def read_manual_picture(caller: Public, name: PathId) -> Response:
 
 @router.get("/manual/{slug}", summary="Get a manual chapter")
 async def get_manual_chapter(http: Request, caller: Public, slug: PathId) -> ManualText:
-    chapter = (await gateway_of(http).part(Library).of(caller)).chapters.get(slug)
+    chapter = (await manual_of(http, caller, by_case_types=False)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound
     return ManualText(

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from fastapi import Request
+
 from gateway.features.manual.manual import Manual, manual_with, shipped_manual
 from gateway.features.manual.search import Hit
 from gateway.platform.last_known import LastKnown
+from gateway.platform.manifests import manifests
 from gateway.platform.rpc import Services, or_none
 from gateway.platform.session import Caller
-from gateway.settings import Portal
-from services.chassis.i18n import Language
+from gateway.platform.state import gateway_of
+from gateway.ui.page import features_off
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.chassis.messages import Envelope
 from services.notify.contract.events.manual import ManualChanged
 from services.notify.contract.events.public_files import PublicFilesChanged
@@ -17,7 +21,7 @@ from services.notify.contract.types.manual import ManualChapters
 
 CACHE_SECONDS = 60.0
 LONGEST_WAIT = 1.0
-"""Seconds to wait for a search without results to be recorded before giving up."""
+"""Seconds to wait for a call that the manual can do without."""
 MAX_QUESTION_LENGTH = 200
 CHANGES = {ManualChanged.type_name(), PublicFilesChanged.type_name()}
 
@@ -28,15 +32,19 @@ class Library:
     def __init__(self, services: Services) -> None:
         self._services = services
         self._own: dict[str, LastKnown[ManualChapters]] = {}
-        self._made: dict[tuple[str, Portal, Language], tuple[ManualChapters, Manual]] = {}
+        self._made: dict[tuple[object, ...], tuple[ManualChapters, Manual]] = {}
 
     def on_event(self, envelope: Envelope) -> None:
         """Expire a utility's cached chapters when an editor changes them."""
         if envelope.type in CHANGES and envelope.utility in self._own:
             self._own[envelope.utility].expire()
 
-    async def get(self, utility: str, portal: Portal, language: Language) -> Manual:
-        """Return a utility's manual, falling back to cached or built-in text if notify is down."""
+    async def of(self, caller: Caller, off: frozenset[str]) -> Manual:
+        """Return the caller's manual, without the features in `off`.
+
+        It falls back to cached or built-in text if notify is down.
+        """
+        utility, portal, language = caller.utility, caller.portal, caller.language
         if utility not in self._own:
             self._own[utility] = LastKnown(
                 lambda: self._services.call(ListManualChapters(utility=utility)),
@@ -45,20 +53,16 @@ class Library:
             )
         own = await self._own[utility].get()
         if not own.items:
-            return shipped_manual(portal, language)
-        made = self._made.get((utility, portal, language))
+            return shipped_manual(portal, language, off)
+        made = self._made.get((utility, portal, language, off))
         if made is None or made[0] != own:
-            made = (own, manual_with(own.items, portal, language))
-            self._made[utility, portal, language] = made
+            made = (own, manual_with(own.items, portal, language, off))
+            self._made[utility, portal, language, off] = made
         return made[1]
 
-    async def of(self, caller: Caller) -> Manual:
-        """Return the manual for the caller's utility, portal and language."""
-        return await self.get(caller.utility, caller.portal, caller.language)
-
-    async def ask(self, caller: Caller, question: str) -> list[Hit]:
+    async def ask(self, caller: Caller, manual: Manual, question: str) -> list[Hit]:
         """Search the manual, recording a search without results for the editor to review."""
-        hits = (await self.of(caller)).search(question)
+        hits = manual.search(question)
         if not hits:
             await self.note_unanswered(caller, question)
         return hits
@@ -70,3 +74,15 @@ class Library:
         )
         anonymous_call = self._services.call(requested, key=caller.key, trace=caller.trace)
         await or_none(anonymous_call, within=LONGEST_WAIT)
+
+
+async def manual_of(request: Request, caller: Caller, *, by_case_types: bool = True) -> Manual:
+    """Return the manual for the utility's modules and, unless told not to ask, its case types."""
+    off = features_off(request, caller)
+    if by_case_types and caller.portal == "contractor":
+        offered = caller.call(ListCaseTypes(utility=caller.utility))
+        if catalogue := await or_none(offered, within=LONGEST_WAIT):
+            named = {each.manual.removeprefix("/hjelp/") for each in catalogue.items}
+            entries = (entry for each in manifests() for entry in each.chapters)
+            off |= {each.slug for each in entries if each.is_for_case_types} - named
+    return await gateway_of(request).part(Library).of(caller, off)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 
@@ -28,37 +28,47 @@ class Part:
 class Manual:
     """The searchable user manual of one portal in one language."""
 
-    def __init__(self, parts: Iterable[Part]) -> None:
-        self.parts = tuple(parts)
-        self.chapters = {each.slug: each for part in self.parts for each in part.chapters}
+    def __init__(self, parts: Sequence[Part], unlisted: Collection[str] = ()) -> None:
+        """A chapter in `unlisted` opens by its link, but is not listed, searched or printed."""
+        self.chapters = {each.slug: each for part in parts for each in part.chapters}
+        self.parts = tuple(
+            replace(part, chapters=chapters)
+            for part in parts
+            if (chapters := tuple(each for each in part.chapters if each.slug not in unlisted))
+        )
+        self.listed = [each for part in self.parts for each in part.chapters]
 
     def search(self, question: str) -> list[Hit]:
         """Return the sections that match a question, best first."""
         return self._index.search(question)
 
-    def parts_for(self, roles: frozenset[str], modules_off: Collection[str] = ()) -> list[Part]:
+    def parts_for(self, roles: frozenset[str]) -> list[Part]:
         """Return the chapter groups, with those relevant to the given roles first."""
-        unused = {x.slug for each in manifests() for x in each.chapters if x.module in modules_off}
-        parts = [
-            replace(part, chapters=chapters)
-            for part in self.parts
-            if (chapters := tuple(each for each in part.chapters if each.slug not in unused))
-        ]
-        return sorted(parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles))
+        return sorted(
+            self.parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles)
+        )
 
     @cached_property
     def _index(self) -> Index:
-        return Index(self.chapters.values())
+        return Index(self.listed)
 
 
-@lru_cache(maxsize=6)
-def shipped_manual(portal: Portal, language: Language) -> Manual:
+@lru_cache(maxsize=32)
+def shipped_manual(portal: Portal, language: Language, off: frozenset[str] = frozenset()) -> Manual:
     """Return the built-in manual, without a utility's customisations."""
-    return manual_with([], portal, language)
+    return manual_with([], portal, language, off)
 
 
-def manual_with(own: Iterable[ManualChapter], portal: Portal, language: Language) -> Manual:
-    """Build a manual in which a utility's own chapters replace or extend the built-in ones."""
+def manual_with(
+    own: Iterable[ManualChapter],
+    portal: Portal,
+    language: Language,
+    off: frozenset[str] = frozenset(),
+) -> Manual:
+    """Build a manual in which a utility's own chapters replace or extend the built-in ones.
+
+    `off` has the features that the utility lacks, and the chapters of case types it does not offer.
+    """
     written = {each.slug: each for each in own}
     groups = groups_of(portal)
     added = [
@@ -71,15 +81,14 @@ def manual_with(own: Iterable[ManualChapter], portal: Portal, language: Language
     def chapters(group: Group) -> Iterator[Chapter]:
         for slug in group.chapters:
             replaced = written.get(slug)
-            yield read(replaced, language) if replaced else shipped_chapter(slug, language)
+            yield read(replaced, language) if replaced else shipped_chapter(slug, language, off)
         for each in added:
             if group.name == each.part or (each.part not in known and group is groups[0]):
                 yield read(each, language)
 
-    return Manual(
-        Part(group.name, group.title[language], group.roles, tuple(chapters(group)))
-        for group in groups
-    )
+    parts = [Part(x.name, x.title[language], x.roles, tuple(chapters(x))) for x in groups]
+    entries = (entry for each in manifests() for entry in each.chapters)
+    return Manual(parts, {x.slug for x in entries if x.module in off or x.slug in off})
 
 
 def read(written: ManualChapter, language: Language) -> Chapter:

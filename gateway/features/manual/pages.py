@@ -6,12 +6,12 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.manual.library import Library
+from gateway.features.manual.library import Library, manual_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import read_form
-from gateway.ui.page import modules_off, page, redirect
+from gateway.ui.page import page, redirect
 from gateway.ui.prose import pieces_of
 from gateway.ui.routes import shared_pages
 
@@ -27,16 +27,15 @@ async def show_manual(
 ) -> Response:
     """List the chapters, those for the user's roles first, or show search results."""
     manuals, requested = gateway_of(request).part(Library), q.strip()
+    manual = await manual_of(request, caller)
     return await page(
         request,
         caller,
         "shared/manual.html",
         asked=requested,
-        hits=await manuals.ask(caller, requested) if requested and not takk else [],
+        hits=await manuals.ask(caller, manual, requested) if requested and not takk else [],
         noted=takk,
-        contents=(await manuals.of(caller)).parts_for(
-            caller.actor.roles, modules_off(request, caller)
-        ),
+        contents=manual.parts_for(caller.actor.roles),
     )
 
 
@@ -51,7 +50,7 @@ async def note_unanswered(request: Request, caller: Public) -> Response:
 
 @router.get("/hjelp/{slug}")
 async def show_chapter(request: Request, caller: Public, slug: str) -> Response:
-    chapter = (await gateway_of(request).part(Library).of(caller)).chapters.get(slug)
+    chapter = (await manual_of(request, caller, by_case_types=False)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound
     return await page(

@@ -7,7 +7,7 @@ from fastapi import Request, Response
 from gateway.platform.session import SignedIn
 from gateway.ui.delivery_labels import sent_message
 from gateway.ui.forms import on_refusal, read_form, submit
-from gateway.ui.page import page, redirect
+from gateway.ui.page import has_sms, page, redirect
 from gateway.ui.routes import shared_pages
 from services.notify.contract.operations.preferences import (
     GetPreferences,
@@ -35,7 +35,11 @@ async def choose(request: Request, caller: SignedIn) -> Response:
     """Save the notification preferences, which apply from the next message."""
     form = await read_form(request)
     ticked = {name: name in form.all("chosen") for name in TICKED}
-    hours = form.texts("quiet_from", "quiet_until")
+    if caller.portal == "operator":
+        ticked["new_work"] = "new_work" in form.all("chosen")
+    if not has_sms(request):  # the form does not ask
+        ticked["texts"] = True
+    hours = form.texts("quiet_from", "quiet_until") if has_sms(request) else {}
     await submit(request, caller, SetPreferences, **ticked, **hours)
     return redirect("/min-side/varsler?lagret=1")
 

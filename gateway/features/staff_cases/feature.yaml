@@ -1,7 +1,7 @@
 menu:
   - {href: /ny-sak, label: register_case.title, position: 171, occasional: [caseworker, approver]}
 chapters:
-  - {slug: papirsoknader, portal: operator, group: cases, position: 56}
+  - {slug: papirsoknader, portal: operator, group: cases, position: 56, module: staff_cases}
 help:
   operator:
     /ny-sak: papirsoknader

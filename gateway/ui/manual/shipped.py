@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, lru_cache
@@ -18,6 +19,7 @@ from gateway.ui.manual.chapter import Chapter, chapter_of
 from services.chassis.i18n import LANGUAGES, Language
 
 FOLDER = Path(__file__).parent
+_CONDITIONAL = re.compile(r"\[\[(!?)(\w{1,30}):(.{0,2000}?)\]\]", re.DOTALL)
 
 
 @dataclass(frozen=True)
@@ -56,14 +58,16 @@ def _chapter_files(language: Language) -> Mapping[str, Path]:
 
 
 @lru_cache(maxsize=512)
-def shipped_chapter(slug: str, language: Language) -> Chapter:
-    """Load a built-in chapter. Raises KeyError for an unknown slug.
+def shipped_chapter(slug: str, language: Language, off: frozenset[str] = frozenset()) -> Chapter:
+    """Load a built-in chapter for a portal that lacks `off`. Raises KeyError for an unknown slug.
 
-    The file's first line is `# Title`; the other headings are promoted one level.
+    The file's first line is `# Title`; the other headings are promoted one level. `[[news:text]]`
+    is shown only with that module, or with `sms`, and `[[!news:text]]` only without it.
     """
     source = chapter_file(slug, language).read_text(encoding="utf-8")
+    source = _CONDITIONAL.sub(lambda x: x[3] if (x[2] in off) == bool(x[1]) else "", source)
     title, _, text = source.replace("\n##", "\n#").partition("\n")
-    anchors = () if language == "nb" else tuple(shipped_chapter(slug, "nb").anchors.values())
+    anchors = () if language == "nb" else tuple(shipped_chapter(slug, "nb", off).anchors.values())
     return chapter_of(slug, title.lstrip("# "), text, anchors=anchors)
 
 

@@ -26,6 +26,7 @@ from services.notify.delivery import enqueue, links
 from services.notify.delivery.messages import case_values
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.store import preferences
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
 
@@ -61,8 +62,17 @@ def firm(work: Work, event: CaseEvent) -> Sequence[Recipient]:
 
 
 def caseworker(work: Work, event: CaseEvent) -> Sequence[Recipient]:
-    """Return the case's caseworker. An unassigned case has none and is visible in the queue."""
-    return enqueue.active_person(work, event.caseworker.person_id if event.caseworker else None)
+    """Return the case's caseworker or, if it has none, the caseworkers who want new work."""
+    if event.caseworker:
+        return enqueue.active_person(work, event.caseworker.person_id)
+    return _wanting_new_work(work, event)
+
+
+def _wanting_new_work(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+    """Return the caseworkers who get a mail about new work, unless staff registered it."""
+    if event.registered:
+        return []
+    return preferences.wanting_new_work(work.session, work.actor.utility, "caseworker")
 
 
 def _name(person: PersonRef | None) -> str:
@@ -115,11 +125,14 @@ def _former_firm(work: Work, event: firms_on_case.FirmChangedOnCase) -> Sequence
     return enqueue.contact_and_firm(work, contact, event.former.firm_id)
 
 
-STAFF = (caseworker, _former_caseworker, _approvers, _author)
+STAFF = (caseworker, _wanting_new_work, _former_caseworker, _approvers, _author)
 """The recipient functions for staff, whose links lead to the operator portal."""
 _UNANSWERED = "information_requested"
 NOTIFICATIONS = (
     Notification(life.CaseReceived, "case_received", contact, case_values.received_and_expected),
+    Notification(  # staff have registered a person's case themselves
+        life.CaseReceived, "case_arrived", _wanting_new_work, when=lambda event: not event.addressee
+    ),
     Notification(
         life.CaseAssigned,
         "caseworker_replaced",
@@ -200,6 +213,7 @@ NOTIFICATIONS = (
             "by": _name(event.proposed_by),
             "outcome": word(f"outcome.{event.outcome}", language),
         },
+        when=lambda event: not event.may_decide_alone,
         while_status=lambda event: event.status,
     ),
     Notification(

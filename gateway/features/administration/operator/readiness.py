@@ -61,6 +61,14 @@ COMMANDS = {
     "backup": "./entreprenorportalen site backup",
     "clock": "timedatectl set-ntp true",
 }
+REVIEWS = {
+    "types": "/katalog",
+    "rules": "/standardtekster",
+    "prices": "/priser",
+    "look": "/oppsett/vannverket",
+    "recovery": "/min-side/sikkerhet/koder",
+}
+"""What only an administrator can judge, and the page for it."""
 STAFF_POINTS = ("caseworkers", "approvers", "registrars")
 FORMS = {
     **dict.fromkeys(STAFF_POINTS, "kontor"),
@@ -92,6 +100,7 @@ async def show_readiness(request: Request, caller: Administrator) -> Response:
         diagnosis=found.diagnosis,
         where=FIX_PAGES,
         commands=COMMANDS,
+        reviews=REVIEWS,
         own=own,
         available=available_modules(gateway),
         systems=[

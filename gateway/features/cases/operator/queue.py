@@ -13,7 +13,7 @@ from gateway.features.cases import bulk_actions
 from gateway.features.cases.bulk_actions import BulkAction
 from gateway.features.cases.case_page_data import documents_by_id
 from gateway.features.cases.listing import Listing, ListingQuery, view_address
-from gateway.features.cases.queue_tabs import queue_listing
+from gateway.features.cases.queue_tabs import APPROVAL, MY_TURN, queue_listing
 from gateway.features.cases.reference_data import reference_data
 from gateway.features.cases.start import start_page
 from gateway.platform.rpc import or_none
@@ -83,6 +83,10 @@ async def show_queue(
         part, preview = "operator/queue/preview.html", await _preview(caller, query.se)
         return fragment(request, caller, part, preview=preview, **_addresses(listing))
     values = await _queue_values(request, caller, listing, query)
+    is_start = listing.view.slug == APPROVAL and not request.query_params
+    if is_start and not values["found"].items and caller.actor.has("caseworker"):
+        query = query.model_copy(update={"vis": MY_TURN})
+        values = await _queue_values(request, caller, queue_listing(caller.actor, query), query)
     form = await read_form(request)
     if case_ids := form.all("case_ids"):  # a rejected form: retain the versions that the user saw
         values["selected"] = {case_id: form.text(f"seen.{case_id}") for case_id in case_ids}

@@ -8,7 +8,7 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Public
 from gateway.platform.state import gateway_of
 from gateway.ui.manual.shipped import shipped_chapter
-from gateway.ui.page import fragment, page
+from gateway.ui.page import features_off, fragment, page
 from gateway.ui.routes import shared_pages
 from gateway.ui.site_context import SiteContextCache
 from services.chassis.messages import utility_shown
@@ -42,6 +42,6 @@ async def show_notices(request: Request, caller: Public) -> Response:
 
 async def _text(request: Request, caller: Caller, slug: str, template: str) -> Response:
     """Show a shipped text with the utility's own details, or alone while identity is down."""
-    text = shipped_chapter(slug, caller.language)
+    text = shipped_chapter(slug, caller.language, features_off(request, caller))
     legal = await or_none(caller.call(GetLegalNotices(utility=utility_shown(caller.utility))))
     return await page(request, caller, template, text=text, legal=legal)

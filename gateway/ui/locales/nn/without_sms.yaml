@@ -4,6 +4,9 @@ without_sms:
   front:
     step:
       answer: Manglar noko, får de melding på e-post, og svarar rett i saka.
+  login:
+    code_may_come: Skriv koden frå autentiseringsappen din.
+    code_help: Seks siffer.
   register:
     lead: Fyll ut skjemaet og stadfest e-postadressa, så behandlar {utility} søknaden.
     then_words: Du stadfestar e-postadressa, og {utility} svarar på e-post. Første gong du loggar inn, set du opp ein autentiseringsapp.
@@ -15,3 +18,5 @@ without_sms:
   subscription:
     lead: Få e-post når vatnet blir stengt eller må kokast der du bur. Det er gratis.
     recipient: E-post
+  notice_desk:
+    asked: "Dei har fått e-post. Ring dei om det hastar:"

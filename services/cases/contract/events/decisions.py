@@ -20,6 +20,8 @@ class DecisionProposed(CaseEvent):
     """Author of the proposal; None in events from earlier releases."""
     away: list[str] = []
     """Ids of the approvers who are currently absent."""
+    may_decide_alone: bool = False
+    """Whether the author may approve the proposal, so that it waits for nobody else."""
 
 
 class ProposalDeclined(CaseEvent):

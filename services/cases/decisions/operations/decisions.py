@@ -67,7 +67,14 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
         proposed_at=work.now,
     )
     away = [each.person_id for each in case.absences]
-    case.emit(DecisionProposed, outcome=request.outcome, proposed_by=author, away=away)
+    alone = work.actor.has("approver") and case.may_be_decided_alone
+    case.emit(
+        DecisionProposed,
+        outcome=request.outcome,
+        proposed_by=author,
+        away=away,
+        may_decide_alone=alone,
+    )
     return case.view()
 
 

@@ -21,6 +21,10 @@ class Wishes(Message):
     quiet_from: int = Field(default=21, ge=13, le=24)
     quiet_days_off: bool = False
     """Whether weekends and public holidays are quiet all day."""
+    new_work: bool | None = None
+    """For staff: whether to get a mail for each new case and firm, and for news on a case without a
+    caseworker. Null leaves it unchanged. By default it is on in an office of at most three.
+    """
 
 
 class MutedCase(Message):

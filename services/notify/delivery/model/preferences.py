@@ -23,6 +23,7 @@ class Preference(Base):
     quiet_until: Mapped[int]
     quiet_from: Mapped[int]
     quiet_days_off: Mapped[bool]
+    new_work: Mapped[bool | None]
     muted_cases: Mapped[list[Any]]
 
 

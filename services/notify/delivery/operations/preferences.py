@@ -20,6 +20,10 @@ def get_preferences(_request: GetPreferences, work: Work) -> Preferences:
     wishes = (
         Wishes(**{name: getattr(own, name) for name in Wishes.model_fields}) if own else Wishes()
     )
+    if wishes.new_work is None and work.actor.audience == "operator":
+        wanting = preferences.wanting_new_work(work.session, work.actor.utility, *work.actor.roles)
+        is_on = any(each.person_id == work.actor.user_id for each in wanting)
+        wishes = wishes.model_copy(update={"new_work": is_on})
     return Preferences(
         wishes=wishes,
         muted=[_muted(work, case_id) for case_id in (own.muted_cases if own else [])],
@@ -29,7 +33,7 @@ def get_preferences(_request: GetPreferences, work: Work) -> Preferences:
 
 def set_preferences(request: SetPreferences, work: Work) -> Preferences:
     """Replace the caller's preferences. They apply from the next message."""
-    preferences.put(work.session, work.actor.user_id, **request.model_dump())
+    preferences.put(work.session, work.actor.user_id, **request.model_dump(exclude_none=True))
     return _changed(work)
 
 

@@ -10,8 +10,11 @@ from sqlalchemy import delete, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import run_planned
+from services.chassis.messages import is_practice
 from services.notify.delivery.model.preferences import Gathered, Preference
 from services.notify.delivery.rules.daytime import Daytime
+from services.notify.directory.store import Recipient
 
 
 def of(session: Session, people: Collection[str]) -> Mapping[str, Preference]:
@@ -26,6 +29,28 @@ def daytime_of(session: Session, person_id: str | None) -> Daytime | None:
     if own is None:
         return None
     return Daytime(own.quiet_until, own.quiet_from, working_days_only=own.quiet_days_off)
+
+
+_NEW_WORK = """
+WITH staff AS (
+    SELECT contact.*, post FROM contact, jsonb_array_elements(posts) AS post
+    WHERE active AND posts <> '[]' AND post ->> 'utility' = %(utility)s::text
+)
+SELECT 'person:' || person_id, language, email, '', person_id
+FROM staff LEFT JOIN preference USING (person_id)
+WHERE post -> 'roles' ?| %(roles)s::text[]
+    AND coalesce(new_work, (SELECT count(*) FROM staff) <= %(small)s::integer)
+ORDER BY person_id
+"""
+SMALL_OFFICE = 3
+
+
+def wanting_new_work(session: Session, utility: str, *roles: str) -> list[Recipient]:
+    """Return the staff with any of these roles who get a mail about new work."""
+    if is_practice(utility):
+        return []
+    given = {"utility": utility, "roles": list(roles), "small": SMALL_OFFICE}
+    return [Recipient(*row) for row in run_planned(session, _NEW_WORK, given)]
 
 
 def put(session: Session, person_id: str, **values: Any) -> None:

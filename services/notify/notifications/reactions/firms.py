@@ -20,6 +20,7 @@ from services.identity.contract.events.firms import (
 )
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import active_person, queue_message
+from services.notify.delivery.store import preferences
 from services.notify.directory import store as contacts
 from services.notify.directory.model import FirmStanding
 from services.notify.directory.store import Recipient
@@ -30,9 +31,12 @@ _Judged = FirmRegistered | FirmApproved | FirmRejected | FirmSuspended | Suspens
 
 
 def on_firm_registered(event: FirmRegistered, work: Work) -> None:
-    """Store the firm as waiting for approval, and confirm its registration."""
+    """Store the firm as waiting for approval, confirm its registration, and notify the staff."""
     _store(work, event, "waiting")
     _notify(work, event, "firm_registered")
+    registrars = preferences.wanting_new_work(work.session, work.actor.utility, "firm_registrar")
+    values = {"firm": event.name, "link": links.operator("/foretak")}
+    queue_message(work, "firm_waiting", registrars, lambda _: values)
 
 
 def on_firm_approved(event: FirmApproved, work: Work) -> None:

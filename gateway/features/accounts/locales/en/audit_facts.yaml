@@ -59,6 +59,7 @@ audit:
     crews: Crews
     day: Day
     days: Days
+    may_decide_alone: May decide alone
     decide_alone: Deciding alone
     decided_at: Decided
     decided_by: Decided by

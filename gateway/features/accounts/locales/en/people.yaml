@@ -97,6 +97,7 @@ staff:
   releases: Lost phones awaiting confirmation
   releases_words: Two administrators must confirm. Only confirm if you are sure of the person's identity.
   asked: "Reported by {name} {when}"
+  on_server: "If there is no third administrator, IT must run this on the server:"
   not_you: Another administrator must confirm.
   confirm: Confirm
 join:

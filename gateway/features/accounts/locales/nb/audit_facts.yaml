@@ -59,6 +59,7 @@ audit:
     crews: Lag
     day: Dag
     days: Dager
+    may_decide_alone: Kan vedta alene
     decide_alone: Vedtak alene
     decided_at: Vedtatt
     decided_by: Vedtatt av

@@ -97,6 +97,7 @@ staff:
   releases: Mistede mobiler som venter på bekreftelse
   releases_words: To administratorer må bekrefte. Bekreft bare når du selv er trygg på hvem det gjelder.
   asked: "Meldt av {name} {when}"
+  on_server: "Finnes ingen tredje administrator, må IT-drift kjøre dette på serveren:"
   not_you: Noen andre enn du må bekrefte.
   confirm: Bekreft
 join:

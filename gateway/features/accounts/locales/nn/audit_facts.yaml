@@ -59,6 +59,7 @@ audit:
     crews: Lag
     day: Dag
     days: Dagar
+    may_decide_alone: Kan vedta åleine
     decide_alone: Vedtak åleine
     decided_at: Vedteke
     decided_by: Vedteke av

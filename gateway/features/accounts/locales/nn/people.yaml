@@ -97,6 +97,7 @@ staff:
   releases: Mista mobilar som ventar på stadfesting
   releases_words: To administratorar må stadfeste. Stadfest berre når du sjølv er trygg på kven det gjeld.
   asked: "Meldt av {name} {when}"
+  on_server: "Finst det ingen tredje administrator, må IT-drift køyre dette på serveren:"
   not_you: Nokon andre enn du må stadfeste.
   confirm: Stadfest
 join:

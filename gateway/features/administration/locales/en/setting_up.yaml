@@ -47,6 +47,20 @@ ready:
     on_call: No one is on call. Set up the on-call roster so that someone is called in an emergency.
     opening: Open now, or choose a date. Without a date, firms can submit as soon as you approve them.
   next: "Next step: {step}"
+  review:
+    title: Review before you open
+    name:
+      types: Case types
+      rules: Local rules
+      prices: Prices
+      look: Logo and colour
+      recovery: Recovery codes
+    help:
+      types: Switch off those that you do not accept. Read the questions, since some figures and requirements come from other municipalities.
+      rules: Decisions cite the subscription terms. Change the legal bases and standard texts to your own.
+      prices: A case without a price is free, and a price cannot be backdated.
+      look: They are used on the pages and in the letters.
+      recovery: Print yours, and ask your colleague to do the same. They let you in if the phone is lost.
   required: Required
   optional: Optional
   done: Done ({number})
@@ -73,7 +87,7 @@ utility:
   lead: The name and colours appear on every page. The name also appears in letters and emails.
   name: Name
   short_name: Short name
-  short_name_help: Used where space is limited, for example in SMS messages.
+  short_name_help: Used where space is limited.
   logo: Logo
   logo_help: PNG, JPEG or WebP, up to 100 kB. Save without a file to restore the default logo.
   save_logo: Save logo
@@ -96,7 +110,7 @@ utility:
   centre: Default map centre
   centre_help: Latitude and longitude, for example 60.39, 5.32.
   professions: Trades you work with
-  professions_help: Firms choose from these, and news articles and seminars can be targeted at them. A firm that already has another trade keeps it.
+  professions_help: Firms choose from these, and announcements can be targeted at them. A firm that already has another trade keeps it.
   contractors: Firms log in at
   operators: You log in at
   save: Save

@@ -47,6 +47,20 @@ ready:
     on_call: Ingen har vakt nå. Sett opp vaktplanen, så noen blir ringt når det haster.
     opening: Åpne nå, eller velg en dato. Uten dato kan foretak sende inn så snart dere har godkjent dem.
   next: "Neste steg: {step}"
+  review:
+    title: Se over før dere åpner
+    name:
+      types: Sakstyper
+      rules: Lokale regler
+      prices: Priser
+      look: Logo og farge
+      recovery: Gjenopprettingskoder
+    help:
+      types: Slå av dem dere ikke tar imot. Les spørsmålene, for noen tall og krav kommer fra andre kommuner.
+      rules: Vedtakene viser til sanitærreglementet. Rett hjemlene og standardtekstene til deres egne.
+      prices: Uten pris er saken gratis, og en pris kan ikke gjelde bakover.
+      look: De brukes på sidene og i brevene.
+      recovery: Skriv ut dine, og be kollegaen gjøre det samme. Da kommer dere inn om telefonen blir borte.
   required: Må på plass
   optional: Kan vente
   done: På plass ({number})
@@ -73,7 +87,7 @@ utility:
   lead: Navn og farger vises på alle sider, og navnet står i brev og e-post.
   name: Navn
   short_name: Kort navn
-  short_name_help: Der det er liten plass, for eksempel i SMS.
+  short_name_help: Der det er liten plass.
   logo: Logo
   logo_help: PNG, JPEG eller WebP, høyst 100 kB. Velg ingen fil for å få tilbake portalens egen.
   save_logo: Lagre logoen
@@ -96,7 +110,7 @@ utility:
   centre: Hvor kartene åpner
   centre_help: Breddegrad og lengdegrad, for eksempel 60.39, 5.32.
   professions: Fagområder dere arbeider med
-  professions_help: Foretak velger blant disse, og nyheter og fagdager kan rettes mot dem. Foretak som alt har et annet fagområde, beholder det.
+  professions_help: Foretak velger blant disse, og kunngjøringer kan rettes mot dem. Foretak som alt har et annet fagområde, beholder det.
   contractors: Foretakene logger inn på
   operators: Dere logger inn på
   save: Lagre

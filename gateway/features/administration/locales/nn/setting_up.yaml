@@ -47,6 +47,20 @@ ready:
     on_call: Ingen har vakt no. Set opp vaktplanen, så nokon blir ringt når det hastar.
     opening: Opne no, eller vel ein dato. Utan dato kan føretak sende inn så snart de har godkjent dei.
   next: "Neste steg: {step}"
+  review:
+    title: Sjå over før de opnar
+    name:
+      types: Sakstypar
+      rules: Lokale reglar
+      prices: Prisar
+      look: Logo og farge
+      recovery: Gjenopprettingskodar
+    help:
+      types: Slå av dei de ikkje tek imot. Les spørsmåla, for nokre tal og krav kjem frå andre kommunar.
+      rules: Vedtaka viser til sanitærreglementet. Rett heimlane og standardtekstane til dykkar eigne.
+      prices: Utan pris er saka gratis, og ein pris kan ikkje gjelde bakover.
+      look: Dei blir brukte på sidene og i breva.
+      recovery: Skriv ut dine, og be kollegaen gjere det same. Då kjem de inn om telefonen blir borte.
   required: Må på plass
   optional: Kan vente
   done: På plass ({number})
@@ -73,7 +87,7 @@ utility:
   lead: Namn og fargar blir viste på alle sider, og namnet står i brev og e-post.
   name: Namn
   short_name: Kort namn
-  short_name_help: Der det er lite plass, til dømes i SMS.
+  short_name_help: Der det er lite plass.
   logo: Logo
   logo_help: PNG, JPEG eller WebP, høgst 100 kB. Vel inga fil for å få tilbake portalen sin eigen.
   save_logo: Lagre logoen
@@ -96,7 +110,7 @@ utility:
   centre: Kvar karta opnar
   centre_help: Breiddegrad og lengdegrad, til dømes 60.39, 5.32.
   professions: Fagområde de arbeider med
-  professions_help: Føretak vel mellom desse, og nyheiter og fagdagar kan rettast mot dei. Føretak som alt har eit anna fagområde, får behalde det.
+  professions_help: Føretak vel mellom desse, og kunngjeringar kan rettast mot dei. Føretak som alt har eit anna fagområde, får behalde det.
   contractors: Føretaka loggar inn på
   operators: De loggar inn på
   save: Lagre

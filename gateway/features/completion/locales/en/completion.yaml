@@ -241,6 +241,7 @@ draft:
   work_was_done_in_incident: You carried out work during an incident. Complete and submit this notice, with documentation of what was built.
 catalogue:
   after: When the case is approved
+  after_call: Call us to arrange work on the public network.
   after_orders: You order work on the public network from the case page.
   after_orders_link: What you can order
   after_papers: "Documentation due within {weeks} weeks of completing the work:"

@@ -241,6 +241,7 @@ draft:
   work_was_done_in_incident: Dere gjorde arbeid i en akutt hendelse. Fyll ut og send inn denne meldingen, med dokumentasjon av det som er bygget.
 catalogue:
   after: Når saken er godkjent
+  after_call: Ring oss for å avtale arbeid på det offentlige nettet.
   after_orders: Arbeid på det offentlige nettet bestiller dere fra saken.
   after_orders_link: Dette kan bestilles
   after_papers: 'Dokumentasjon som skal leveres senest {weeks} uker etter at arbeidet er ferdig:'

@@ -241,6 +241,7 @@ draft:
   work_was_done_in_incident: De gjorde arbeid i ei akutt hending. Fyll ut og send inn denne meldinga, med dokumentasjon av det som er bygd.
 catalogue:
   after: Når saka er godkjend
+  after_call: Ring oss for å avtale arbeid på det offentlege nettet.
   after_orders: Arbeid på det offentlege nettet bestiller de frå saka.
   after_orders_link: Dette kan bestillast
   after_papers: 'Dokumentasjon som skal leverast seinast {weeks} veker etter at arbeidet er ferdig:'

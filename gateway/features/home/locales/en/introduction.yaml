@@ -9,7 +9,7 @@ introduction:
   practise: Practise in {name}
   contractor:
     do: One place for all your work with us
-    do_words: Submit applications and notices, order work on the public network, upload documentation and get replies.
+    do_words: Submit applications and notices, follow your cases, upload documentation and get replies.
     find: Your cases are on this page
     find_words: Anything that needs your attention is at the top. We notify you when something changes. Select "New case" to start one.
     help: Need help?

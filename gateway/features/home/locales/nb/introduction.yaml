@@ -9,7 +9,7 @@ introduction:
   practise: Øv deg i {name}
   contractor:
     do: Alt dere gjør hos oss, gjør dere her
-    do_words: Dere søker og melder, bestiller arbeid på det offentlige nettet, leverer dokumentasjon og får svar.
+    do_words: Dere søker og melder, følger sakene, leverer dokumentasjon og får svar.
     find: Sakene deres står på denne siden
     find_words: Det som venter på dere, står øverst. Skjer det noe, får du beskjed. «Ny sak» begynner en ny.
     help: Står du fast?

@@ -9,7 +9,7 @@ introduction:
   practise: Øv deg i {name}
   contractor:
     do: Alt de gjer hos oss, gjer de her
-    do_words: De søkjer og melder, bestiller arbeid på det offentlege nettet, leverer dokumentasjon og får svar.
+    do_words: De søkjer og melder, følgjer sakene, leverer dokumentasjon og får svar.
     find: Sakene dykkar står på denne sida
     find_words: Det som ventar på dykk, står øvst. Skjer det noko, får du beskjed. «Ny sak» byrjar ei ny.
     help: Står du fast?

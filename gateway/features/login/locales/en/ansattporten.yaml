@@ -2,7 +2,7 @@ ansattporten:
   name: Ansattporten
   button: Log in with Ansattporten
   button_words: Use BankID or another electronic ID. Link your account under Security first.
-  lead: With Ansattporten you log in with BankID or another electronic ID instead of a password and SMS.
+  lead: With Ansattporten you log in with BankID or another electronic ID instead of a password and code.
   terms: We do not store your national identity number. The link is removed when your password is changed.
   manage: View Ansattporten
   link: Link to Ansattporten

@@ -29,6 +29,7 @@ login:
   no_code: No code yet? It may take a minute.
   resend: Send a new code
   sent_again: A new code has been sent.
+  lost_phone: Lost your phone? Use a recovery code, or ask an administrator for help.
   begin_again: Start again
 enrol:
   title: Register your mobile number
@@ -51,7 +52,7 @@ me:
   acting: You are acting for
   act: Switch firm
   language: Language
-  language_words: Applies to the portal and to the SMS messages, emails and letters you receive.
+  language_words: Applies to the portal and to the messages and letters you receive.
   sessions: Sessions
   sessions_words: These are the places where you are logged in. End any session you do not recognise.
   unknown_device: Unknown device

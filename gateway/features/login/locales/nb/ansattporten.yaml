@@ -2,7 +2,7 @@ ansattporten:
   name: Ansattporten
   button: Logg inn med Ansattporten
   button_words: Bruk BankID eller en annen elektronisk ID. Koble først til brukeren din under Sikkerhet.
-  lead: Med Ansattporten logger du inn med BankID eller en annen elektronisk ID i stedet for passord og SMS.
+  lead: Med Ansattporten logger du inn med BankID eller en annen elektronisk ID i stedet for passord og kode.
   terms: Vi lagrer ikke fødselsnummeret ditt. Koblingen fjernes når passordet ditt byttes.
   manage: Se Ansattporten
   link: Koble til Ansattporten

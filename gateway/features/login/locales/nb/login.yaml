@@ -29,6 +29,7 @@ login:
   no_code: Ikke fått koden? Det kan ta et minutt.
   resend: Send ny kode
   sent_again: En ny kode er sendt.
+  lost_phone: Mistet telefonen? Bruk en gjenopprettingskode, eller be en administrator om hjelp.
   begin_again: Begynn på nytt
 enrol:
   title: Registrer mobilnummeret ditt
@@ -51,7 +52,7 @@ me:
   acting: Du handler på vegne av
   act: Bytt foretak
   language: Språk
-  language_words: Gjelder portalen, SMS, e-post og brev til deg.
+  language_words: Gjelder portalen, meldinger og brev til deg.
   sessions: Økter
   sessions_words: Her er du logget inn. Avslutt en økt du ikke kjenner igjen.
   unknown_device: Ukjent enhet

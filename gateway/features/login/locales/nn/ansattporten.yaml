@@ -2,7 +2,7 @@ ansattporten:
   name: Ansattporten
   button: Logg inn med Ansattporten
   button_words: Bruk BankID eller ein annan elektronisk ID. Kople først til brukaren din under Sikkerheit.
-  lead: Med Ansattporten loggar du inn med BankID eller ein annan elektronisk ID i staden for passord og SMS.
+  lead: Med Ansattporten loggar du inn med BankID eller ein annan elektronisk ID i staden for passord og kode.
   terms: Vi lagrar ikkje fødselsnummeret ditt. Koplinga blir fjerna når passordet ditt blir bytt.
   manage: Sjå Ansattporten
   link: Kople til Ansattporten

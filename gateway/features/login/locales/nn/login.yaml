@@ -29,6 +29,7 @@ login:
   no_code: Ikkje fått koden? Det kan ta eit minutt.
   resend: Send ny kode
   sent_again: Ein ny kode er send.
+  lost_phone: Mista telefonen? Bruk ein gjenopprettingskode, eller be ein administrator om hjelp.
   begin_again: Start på nytt
 enrol:
   title: Registrer mobilnummeret ditt
@@ -51,7 +52,7 @@ me:
   acting: Du handlar på vegner av
   act: Byt føretak
   language: Språk
-  language_words: Gjeld portalen, SMS, e-post og brev til deg.
+  language_words: Gjeld portalen, meldingar og brev til deg.
   sessions: Økter
   sessions_words: Her er du logga inn. Avslutt ei økt du ikkje kjenner att.
   unknown_device: Ukjend eining

@@ -9,6 +9,8 @@ sent_message:
   public_notice: Public notice
   case_given_away: Case transferred to another firm
   case_taken_over: Case taken over
+  case_arrived: New case, to staff
+  firm_waiting: New firm, to staff
   caseworker_chosen: New case assigned
   cases_given: Several cases assigned
   cases_taken: Cases reassigned to a colleague

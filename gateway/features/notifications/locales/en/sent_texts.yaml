@@ -1,7 +1,7 @@
 # Staff pages for message previews and failed deliveries.
 sent_texts:
   title: Messages we send
-  lead: Preview the SMS messages and emails that the portal sends.
+  lead: Preview the messages that the portal sends.
   example: Shown with sample data in each language.
   can_wait: Recipients can choose to get this in a digest, or turn it off.
   parts:

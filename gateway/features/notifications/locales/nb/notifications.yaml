@@ -4,6 +4,8 @@ notifications:
   lead: Velg hvordan du vil høre om det som skjer i sakene.
   how: Det som kan vente
   texts: Også på SMS
+  new_work: E-post om nytt arbeid
+  new_work_help: Hver ny sak, hvert nytt foretak, og svar i saker uten saksbehandler, etter rollene du har.
   gathered: Samlet i én e-post
   gathered_help: Klokka 7 på hverdager.
   days_off: Ingen SMS i helger og på helligdager

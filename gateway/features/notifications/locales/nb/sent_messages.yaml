@@ -9,6 +9,8 @@ sent_message:
   public_notice: Driftsmelding
   case_given_away: Sak flyttet til et annet foretak
   case_taken_over: Sak overtatt
+  case_arrived: Ny sak, til ansatte
+  firm_waiting: Nytt foretak, til ansatte
   caseworker_chosen: Ny sak til behandling
   cases_given: Flere saker til behandling
   cases_taken: Saker flyttet til en kollega

@@ -1,7 +1,7 @@
 # Staff pages for message previews and failed deliveries.
 sent_texts:
   title: Meldinger vi sender
-  lead: Slik ser SMS og e-post fra portalen ut.
+  lead: Slik ser meldingene fra portalen ut.
   example: Med oppdiktede opplysninger, på hvert språk.
   can_wait: Mottakeren kan velge å få denne samlet med andre, eller la være å få den.
   parts:

@@ -4,6 +4,8 @@ notifications:
   lead: Vel korleis du vil høyre om det som skjer i sakene.
   how: Det som kan vente
   texts: Òg på SMS
+  new_work: E-post om nytt arbeid
+  new_work_help: Kvar ny sak, kvart nytt føretak, og svar i saker utan saksbehandlar, etter rollene du har.
   gathered: Samla i éin e-post
   gathered_help: Klokka 7 på kvardagar.
   days_off: Ingen SMS i helger og på heilagdagar

@@ -9,6 +9,8 @@ sent_message:
   public_notice: Driftsmelding
   case_given_away: Sak flytt til eit anna føretak
   case_taken_over: Sak overteken
+  case_arrived: Ny sak, til tilsette
+  firm_waiting: Nytt føretak, til tilsette
   caseworker_chosen: Ny sak til behandling
   cases_given: Fleire saker til handsaming
   cases_taken: Saker flytta til ein kollega

@@ -1,7 +1,7 @@
 # Staff pages for message previews and failed deliveries.
 sent_texts:
   title: Meldingar vi sender
-  lead: Slik ser SMS og e-post frå portalen ut.
+  lead: Slik ser meldingane frå portalen ut.
   example: Med oppdikta opplysningar, på kvart språk.
   can_wait: Mottakaren kan velje å få denne samla med andre, eller la vere å få henne.
   parts:

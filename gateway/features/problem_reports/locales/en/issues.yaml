@@ -70,7 +70,7 @@ portal_status:
     login: Log in
     applications: Applications and cases
     documents: Documents and attachments
-    messages: Notifications, news and seminars
+    messages: Notifications and announcements
   works: Working
   down: Not working
   saved: Your saved work is safe. In an emergency, call the number at the top of the page.

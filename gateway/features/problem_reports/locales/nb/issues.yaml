@@ -70,7 +70,7 @@ portal_status:
     login: Logge inn
     applications: Søknader og saker
     documents: Dokumenter og vedlegg
-    messages: Varsler, nyheter og fagdager
+    messages: Varsler og kunngjøringer
   works: Virker
   down: Virker ikke
   saved: Det du har lagret, er trygt. Er det akutt, så ring nummeret øverst på siden.

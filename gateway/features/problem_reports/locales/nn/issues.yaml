@@ -70,7 +70,7 @@ portal_status:
     login: Logge inn
     applications: Søknader og saker
     documents: Dokument og vedlegg
-    messages: Varsel, nyhende og fagdagar
+    messages: Varsel og kunngjeringar
   works: Verkar
   down: Verkar ikkje
   saved: Det du har lagra, er trygt. Er det akutt, så ring nummeret øvst på sida.

@@ -37,7 +37,7 @@ notice_desk:
   draw: Draw the area on a map
   starts: From
   starts_help: Leave blank if it applies now. A planned shut-off needs both a start and an end time.
-  colleagues_are_told: For a boil-water notice, colleagues who can release it get an SMS and an email immediately.
+  colleagues_are_told: For a boil-water notice, colleagues who can release it are notified immediately.
   ends: Until
   ends_help: Leave blank if you do not know.
   note: Anything to add?

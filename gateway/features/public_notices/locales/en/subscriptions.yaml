@@ -28,5 +28,5 @@ subscription:
   end: Unsubscribe
   ended: You are unsubscribed
   ended_words: We have deleted the subscription and will send no more alerts.
-  reach: "Residents who will get an SMS or email: {number}"
-  no_area: No residents get an SMS or email unless the area is drawn on the map.
+  reach: "Residents who will be alerted: {number}"
+  no_area: No residents are alerted unless the area is drawn on the map.

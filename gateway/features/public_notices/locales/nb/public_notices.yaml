@@ -37,7 +37,7 @@ notice_desk:
   draw: Tegn området på et kart
   starts: Fra
   starts_help: La stå tomt hvis det gjelder fra nå. En planlagt stenging må ha begge tidene.
-  colleagues_are_told: Gjelder det et kokevarsel, får kollegaene som kan frigi det, SMS og e-post med en gang.
+  colleagues_are_told: Gjelder det et kokevarsel, får kollegaene som kan frigi det, beskjed med en gang.
   ends: Til
   ends_help: La stå tomt hvis du ikke vet.
   note: Mer å si?

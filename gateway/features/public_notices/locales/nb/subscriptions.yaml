@@ -28,5 +28,5 @@ subscription:
   end: Meld meg av
   ended: Du er meldt av
   ended_words: Vi har slettet påmeldingen og sender ikke flere varsler.
-  reach: "Innbyggere som får SMS eller e-post: {number}"
-  no_area: Ingen innbyggere får SMS eller e-post før området er tegnet på kartet.
+  reach: "Innbyggere som får varsel: {number}"
+  no_area: Ingen innbyggere får varsel før området er tegnet på kartet.

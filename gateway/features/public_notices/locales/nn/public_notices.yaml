@@ -37,7 +37,7 @@ notice_desk:
   draw: Teikn området på eit kart
   starts: Frå
   starts_help: La stå tomt om det gjeld frå no. Ei planlagd stenging må ha begge tidene.
-  colleagues_are_told: Gjeld det eit kokevarsel, får kollegaene som kan frigi det, SMS og e-post med ein gong.
+  colleagues_are_told: Gjeld det eit kokevarsel, får kollegaene som kan frigi det, beskjed med ein gong.
   ends: Til
   ends_help: Lat stå tomt om du ikkje veit.
   note: Meir å seie?

@@ -28,5 +28,5 @@ subscription:
   end: Meld meg av
   ended: Du er meld av
   ended_words: Vi har sletta påmeldinga og sender ikkje fleire varsel.
-  reach: "Innbyggjarar som får SMS eller e-post: {number}"
-  no_area: Ingen innbyggjarar får SMS eller e-post før området er teikna på kartet.
+  reach: "Innbyggjarar som får varsel: {number}"
+  no_area: Ingen innbyggjarar får varsel før området er teikna på kartet.

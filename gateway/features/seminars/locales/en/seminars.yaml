@@ -27,8 +27,8 @@ seminars:
   you_come_words: If the number changes, change your sign-up here.
   you_wait: You are number {number} on the waiting list
   you_wait_words:
-    one: You will get an SMS and an email when a seat is available.
-    other: You will get an SMS and an email when {count} seats are available.
+    one: You will be notified when a seat is available.
+    other: You will be notified when {count} seats are available.
   invitations: Invitations
   mail_wanted: We email you invitations to seminars for your trades.
   mail_unwanted: We do not email you seminar invitations.
@@ -127,7 +127,7 @@ seminar_desk:
     one: One person is waiting
     other: "{count} people are waiting"
   call_off: Cancel seminar
-  call_off_words: Everyone who has signed up gets an SMS and an email. This cannot be undone.
+  call_off_words: Everyone who has signed up is notified. This cannot be undone.
   why: Reason
 attendance:
   title: Attendance

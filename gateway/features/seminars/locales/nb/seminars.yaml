@@ -27,8 +27,8 @@ seminars:
   you_come_words: Blir det flere eller færre, endrer dere påmeldingen her.
   you_wait: Dere står som nummer {number} på ventelisten
   you_wait_words:
-    one: Dere får SMS og e-post når det er plass til én person.
-    other: Dere får SMS og e-post når det er plass til {count} personer.
+    one: Dere får beskjed når det er plass til én person.
+    other: Dere får beskjed når det er plass til {count} personer.
   invitations: Invitasjoner
   mail_wanted: Dere får e-post når vi inviterer til fagdager for deres fagområder.
   mail_unwanted: Dere får ikke invitasjoner til fagdager på e-post.
@@ -127,7 +127,7 @@ seminar_desk:
     one: Én person venter
     other: "{count} personer venter"
   call_off: Avlys fagdagen
-  call_off_words: Alle påmeldte får SMS og e-post. Dette kan ikke angres.
+  call_off_words: Alle påmeldte får beskjed. Dette kan ikke angres.
   why: Hvorfor?
 attendance:
   title: Oppmøte

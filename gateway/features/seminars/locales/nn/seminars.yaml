@@ -27,8 +27,8 @@ seminars:
   you_come_words: Blir de fleire eller færre, endrar de påmeldinga her.
   you_wait: De står som nummer {number} på ventelista
   you_wait_words:
-    one: De får SMS og e-post når det er plass til éin person.
-    other: De får SMS og e-post når det er plass til {count} personar.
+    one: De får beskjed når det er plass til éin person.
+    other: De får beskjed når det er plass til {count} personar.
   invitations: Invitasjonar
   mail_wanted: De får e-post når vi inviterer til fagdagar for fagområda dykkar.
   mail_unwanted: De får ikkje invitasjonar til fagdagar på e-post.
@@ -127,7 +127,7 @@ seminar_desk:
     one: Éin person ventar
     other: "{count} personar ventar"
   call_off: Avlys fagdagen
-  call_off_words: Alle påmelde får SMS og e-post. Du kan ikkje angre.
+  call_off_words: Alle påmelde får beskjed. Du kan ikkje angre.
   why: Kvifor?
 attendance:
   title: Oppmøte

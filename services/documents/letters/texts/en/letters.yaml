@@ -23,8 +23,8 @@ receipt:
   expected: We expect to reply by {day}. If anything is missing we will let you know, and any time spent waiting for your reply will be added.
   not_permission: This receipt is not a permit. You must not start work until you have received our response.
   next_heading: What happens next
-  next: Your case will be assigned to a caseworker. We will send you updates by SMS and email. You can track the case and submit more documents in the contractor portal at any time.
-  next_zone: Your case will go to {zone}, which is responsible for the area. We will send you updates by SMS and email. You can track the case and submit more documents in the contractor portal at any time.
+  next: Your case will be assigned to a caseworker. We will send you updates. You can track the case and submit more documents in the contractor portal at any time.
+  next_zone: Your case will go to {zone}, which is responsible for the area. We will send you updates. You can track the case and submit more documents in the contractor portal at any time.
   summary_heading: What you submitted
   field: Field
   value: Answer

@@ -7,5 +7,5 @@ email:
 
     {reason}
 
-    In an emergency, such as a water leak, call the duty centre (Vaktsentralen). It is always open.
+    In an emergency, such as a water leak, call the emergency number, which is on every page of the portal.
   action: See notices

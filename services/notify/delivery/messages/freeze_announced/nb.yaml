@@ -7,5 +7,5 @@ email:
 
     {reason}
 
-    Haster det, for eksempel ved en vannlekkasje, ring Vaktsentralen. Den er alltid åpen.
+    Haster det, for eksempel ved en vannlekkasje, ring vakttelefonen. Nummeret står på alle sider i portalen.
   action: Se meldinger

@@ -7,5 +7,5 @@ email:
 
     {reason}
 
-    Hastar det, til dømes ved ein vasslekkasje, ring Vaktsentralen. Han er alltid open.
+    Hastar det, til dømes ved ein vasslekkasje, ring vakttelefonen. Nummeret står på alle sider i portalen.
   action: Sjå meldingar

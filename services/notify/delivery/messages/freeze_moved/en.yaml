@@ -9,5 +9,5 @@ email:
 
     {reason}
 
-    Deadlines that fall in this period will be moved. In an emergency, such as a water leak, call the duty centre (Vaktsentralen). It is always open.
+    Deadlines that fall in this period will be moved. In an emergency, such as a water leak, call the emergency number, which is on every page of the portal.
   action: See notices

@@ -9,5 +9,5 @@ email:
 
     {reason}
 
-    Frister som faller i nedetiden, flyttes med. Haster det, for eksempel ved en vannlekkasje, ring Vaktsentralen. Den er alltid åpen.
+    Frister som faller i nedetiden, flyttes med. Haster det, for eksempel ved en vannlekkasje, ring vakttelefonen. Nummeret står på alle sider i portalen.
   action: Se meldinger

@@ -9,5 +9,5 @@ email:
 
     {reason}
 
-    Fristar som fell i nedetida, blir flytta med. Hastar det, til dømes ved ein vasslekkasje, ring Vaktsentralen. Han er alltid open.
+    Fristar som fell i nedetida, blir flytta med. Hastar det, til dømes ved ein vasslekkasje, ring vakttelefonen. Nummeret står på alle sider i portalen.
   action: Sjå meldingar

@@ -55,6 +55,15 @@ async def test_each_role_starts_on_its_own_work(
     assert ('name="case_ids"' in page) == (roles != ("auditor",))
 
 
+async def test_one_who_also_handles_cases_does_not_start_on_an_empty_list_of_proposals(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    log_in(bus, "caseworker", "approver")
+    bus.answer(ListCases, CasePage(items=[]))
+    page = (await staff_client.get("/", headers=SIGNED)).text
+    assert 'href="?vis=min-tur" aria-current="page"' in page
+
+
 async def test_page_shows_counts_the_total_and_a_returned_proposal(
     staff_client: AsyncClient, bus: Bus
 ) -> None:

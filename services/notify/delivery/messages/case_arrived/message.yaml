@@ -1,0 +1,5 @@
+audience: caseworker
+urgency: ordinary
+channels: [email]
+can_wait: true
+values: [number, type, place, firm, link]

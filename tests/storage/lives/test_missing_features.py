@@ -1,0 +1,98 @@
+"""No page, chapter or message promises a module that is off, or SMS on a site without it."""
+
+from __future__ import annotations
+
+import re
+from html import unescape
+
+import pytest
+
+from gateway.features.manual.manual import shipped_manual
+from gateway.settings import gateway_settings
+from services.cases.contract.operations.rules import SetRules
+from services.chassis.i18n import LANGUAGES
+from services.chassis.messages.modules import MODULES
+from services.identity.contract.operations.utilities import SetModules
+from tests.journeys.test_modules import LINK, VARYING
+
+PROMISES = {
+    "duty_centre": r"vaktsentral|duty centre|akutte meldinger:|\(/hendelser|\(/akutt",
+    "orders": r"bestiller dere fra saken|bestiller arbeid|order work on",
+    "seminars": r"fagdag|seminar",
+    "news": r"nyhetene|nyhenda|\(/nyheter",
+    "practice": r"\(/oving",
+    "fees": r"ser du dem i katalogen",
+    "address_alerts": r"varsel om va[nt]net|water alerts",
+    "problem_reports": r"meld ei?n feil|feil du melder|report a problem",
+    "owner_links": r"\(/oppsett/eier|lenke til eieren",
+    "staff_cases": r"\(/ny-sak",
+    "repair_orders": r"\(/nytt-palegg",
+    "meters": r"målerregister|\(/malere",
+    "sms": r"(?<!ikke )\bSMS",
+}
+"""Words with which a text offers each feature."""
+ABOUT_FEATURES = re.compile(
+    r"/(oppsett/(moduler|personvern)|utviklere|nytt|meldinger|ordlyd|hjelp/(ta-i-bruk|feilmeldinger)|kontakt"
+    r"|sporing|drift$|min-side/(personvern|sikkerhet($|/hendelser)))"
+)
+"""Pages that describe the product, or show history or the utility's own text."""
+SECURITY = [f"/min-side/sikkerhet/{each}" for each in ("app", "koder", "passnokler", "passord")]
+MARKUP = re.compile(r"<template.*?</template>|<div[^>]* hidden>.*?</div>|<[^>]*>", re.DOTALL)
+
+
+def promises(text, off):
+    pattern = "|".join(PROMISES[each] for each in off)
+    return re.findall(rf".{{0,40}}(?:{pattern}).{{0,20}}", text, re.IGNORECASE)
+
+
+@pytest.mark.parametrize("off", [*MODULES, "sms"])
+def test_the_manual_promises_nothing_that_is_missing(off):
+    missing = frozenset({off, "duty_centre"} if off == "sms" else {off})
+    found = [
+        f"{chapter.slug} {language}: {each}"
+        for portal in ("contractor", "operator")
+        for language in LANGUAGES
+        for chapter in shipped_manual(portal, language, missing).listed
+        for each in promises(chapter.text, [off]) + re.findall(r"\[\[|\]\]", chapter.text)
+        if not ABOUT_FEATURES.match(f"/hjelp/{chapter.slug}")
+    ]
+    assert not found, "\n".join(found)
+
+
+def crawl(town, who):
+    """Yield the path and the text of one page of each kind that the user can reach."""
+    queue, seen = ["/", "/logg-inn", "/min-side", "/hjelp", *SECURITY], set()
+    for path in queue:
+        kind = VARYING.sub("", path)
+        # Entering practice starts a background task, which would run during later tests.
+        if kind in seen or ABOUT_FEATURES.match(path) or path.startswith("/oving"):
+            continue
+        seen.add(kind)
+        page = town.get(who, path)
+        if page.is_redirect and page.headers["location"].startswith("/"):
+            queue.append(page.headers["location"])
+        elif page.is_success and "<main" in page.text:
+            links = map(unescape, LINK.findall(page.text))
+            queue += [each for each in links if not each.startswith(("/static/", "/api/"))]
+            yield path, " ".join(unescape(MARKUP.sub(" ", page.text)).split())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("off", [MODULES, ("sms", "duty_centre")], ids=["modules", "sms"])
+def test_no_page_promises_what_is_missing(life, monkeypatch, off):
+    life.others.call(SetModules(off=[each for each in off if each in MODULES]))
+    if "sms" in off:
+        monkeypatch.setitem(vars(gateway_settings()), "telephony", "none")
+    pages = [(who, *page) for who in ("", "a", "staff") for page in crawl(life.town, who)]
+
+    assert len(pages) > 150
+    found = {f"{who} {path}: {x}" for who, path, text in pages for x in promises(text, off)}
+    assert not found, "\n".join(sorted(found))
+
+
+def test_the_manual_lists_only_the_chapters_of_offered_case_types(life):
+    assert 'href="/hjelp/paslipp-fett"' in life.town.get("a", "/hjelp").text
+    life.others.call(SetRules(not_offered=["PASL-FETT"]))
+
+    contents = life.town.get("a", "/hjelp").text
+    assert ('/hjelp/paslipp-fett"' in contents, '/hjelp/paslipp-olje"' in contents) == (False, True)

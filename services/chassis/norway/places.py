@@ -33,7 +33,9 @@ _EXTRA_WORDS = re.compile(
     r"| (?:i (?!\d{4})|c/o\b|[muv][/.] ?(?=[^\W\d]{2})|u (?=et))"
 )
 """The country, `nr.`, a floor, an entrance, a remark, or a word that looks like a house letter."""
-_PLOT = re.compile(rf"(?:{_LABEL.pattern}){{1,4}}\d{{1,5}}(?: ?[-/] ?\d{{1,5}}){{0,4}}")
+_PLOT = re.compile(
+    f"(?:{_LABEL.pattern})?" * 2 + _LABEL.pattern + r"\d{1,5}" + r"(?: ?[-/] ?\d{1,5})?" * 4
+)
 """A labelled cadastral number, or a part of one, within an address."""
 _FLAT_LABEL = r"\b(?:leil|leilighet|leilegheit|bolignr|bruksenhet)(?:[. ]{0,2}nr)?[.: ]{0,2}"
 _FLAT = re.compile(

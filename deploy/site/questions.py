@@ -56,7 +56,7 @@ def _server(text: str) -> str:
 
 
 def _email(text: str) -> str:
-    user, _, domain = re.sub(r"^[^<>]*<|>$", "", text).rpartition("@")
+    user, _, domain = text.rpartition("<")[2].removesuffix(">").rpartition("@")
     if not user.isascii():
         raise ValueError
     return TypeAdapter(Email).validate_python(f"{user}@{_host(domain)}")

@@ -19,7 +19,7 @@ from gateway.ui.manual.chapter import Chapter, chapter_of
 from services.chassis.i18n import LANGUAGES, Language
 
 FOLDER = Path(__file__).parent
-_CONDITIONAL = re.compile(r"\[\[(!?)(\w{1,30}):(.{0,2000}?)\]\]", re.DOTALL)
+_CONDITIONAL = re.compile(r"\[\[(!?)(\w{1,30}):((?:[^\[\]]|\[[^\[\]]*\])*)\]\]")
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from html import unescape
 
 import pytest
 
+from deploy.local.paths import ROOT
 from gateway.features.manual.manual import shipped_manual
 from gateway.settings import gateway_settings
 from services.cases.contract.operations.rules import SetRules
@@ -57,6 +58,12 @@ def test_the_manual_promises_nothing_that_is_missing(off):
         if not ABOUT_FEATURES.match(f"/hjelp/{chapter.slug}")
     ]
     assert not found, "\n".join(found)
+
+
+def test_no_shipped_condition_tells_a_firm_to_order_in_the_portal():
+    texts = (ROOT / "services/cases/catalogue/starting_texts/condition.yaml").read_text()
+
+    assert not re.findall(r"(?i)(?:bestill|order).*(?:i portalen|in the portal)", texts)
 
 
 def crawl(town, who):

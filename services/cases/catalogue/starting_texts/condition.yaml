@@ -19,9 +19,9 @@ condition-public-network:
   types: [HOVED, MIDL, PLUG, RORM, SAN, SPRI]
   title: {nb: Arbeid på offentlig nett, nn: Arbeid på offentleg nett, en: Work on the public network}
   text:
-    nb: Stenging av og tilknytning til offentlig ledning skal bestilles hos oss i portalen.
-    nn: Stenging av og tilknyting til offentleg leidning skal bestillast hos oss i portalen.
-    en: Order any shut-off of, or connection to, a public main from us in the portal.
+    nb: Stenging av og tilknytning til offentlig ledning skal bestilles hos oss.
+    nn: Stenging av og tilknyting til offentleg leidning skal bestillast hos oss.
+    en: Order any shut-off of, or connection to, a public main from us.
 
 condition-survey:
   types: [HOVED, RORM, SAN, SLAM, SPRI]

@@ -48,7 +48,7 @@ class Recipient:
         return self.email if channel == "email" else self.mobile
 
 
-_FIND = """
+FIND = """
 SELECT 'person:' || person_id AS key, language, email, coalesce(mobile, ''), person_id, active
 FROM contact WHERE person_id = ANY(%(people)s)
 UNION ALL
@@ -56,6 +56,7 @@ SELECT 'firm:' || firm_id, language, email, '', NULL, true
 FROM firm_contact WHERE firm_id = ANY(%(firms)s)
 ORDER BY person_id, key
 """
+"""Selects the fields of a `Recipient` for the parameters `people` and `firms`."""
 
 
 def find(
@@ -67,7 +68,7 @@ def find(
 ) -> list[Recipient]:
     """Return the given people and firms as recipients, people first. Unknown ids are skipped."""
     requested = {"people": [person, *people] if person else list(people), "firms": list(firms)}
-    return [Recipient(*row) for row in run_planned(session, _FIND, requested)]
+    return [Recipient(*row) for row in run_planned(session, FIND, requested)]
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:

@@ -75,6 +75,14 @@ def _wanting_new_work(work: Work, event: CaseEvent) -> Sequence[Recipient]:
     return preferences.wanting_new_work(work.session, work.actor.utility, "caseworker")
 
 
+def recipients_of_new_case(work: Work, event: CaseEvent) -> dict[object, Sequence[Recipient]]:
+    """Return what the recipient functions of `CaseReceived` would, with one query for both."""
+    person_id, firm_id = event.contact.person_id if event.contact else None, event.firm.firm_id
+    own, staff = preferences.of_new_case(work.session, work.actor.utility, person_id, firm_id)
+    active = [each for each in own if each.active]
+    return {_wanting_new_work: staff, **({contact: active[:1]} if active else {})}
+
+
 def _name(person: PersonRef | None) -> str:
     return person.name if person else ""
 

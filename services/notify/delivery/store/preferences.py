@@ -14,7 +14,7 @@ from services.chassis.db.planned import run_planned
 from services.chassis.messages import is_practice
 from services.notify.delivery.model.preferences import Gathered, Preference
 from services.notify.delivery.rules.daytime import Daytime
-from services.notify.directory.store import Recipient
+from services.notify.directory.store import FIND, Recipient
 
 
 def of(session: Session, people: Collection[str]) -> Mapping[str, Preference]:
@@ -36,12 +36,16 @@ WITH staff AS (
     SELECT contact.*, post FROM contact, jsonb_array_elements(posts) AS post
     WHERE active AND posts <> '[]' AND post ->> 'utility' = %(utility)s::text
 )
-SELECT 'person:' || person_id, language, email, '', person_id
+SELECT 'person:' || person_id, language, email, '', person_id, true
 FROM staff LEFT JOIN preference USING (person_id)
 WHERE post -> 'roles' ?| %(roles)s::text[]
     AND coalesce(new_work, (SELECT count(*) FROM staff) <= %(small)s::integer)
 ORDER BY person_id
 """
+_NEW_CASE = f"""
+SELECT true, * FROM ({_NEW_WORK}) AS staff UNION ALL SELECT false, * FROM ({FIND}) AS applicant
+ORDER BY person_id
+"""  # noqa: S608 - joins two constants
 SMALL_OFFICE = 3
 
 
@@ -51,6 +55,20 @@ def wanting_new_work(session: Session, utility: str, *roles: str) -> list[Recipi
         return []
     given = {"utility": utility, "roles": list(roles), "small": SMALL_OFFICE}
     return [Recipient(*row) for row in run_planned(session, _NEW_WORK, given)]
+
+
+def of_new_case(
+    session: Session, utility: str, person_id: str | None, firm_id: str
+) -> tuple[list[Recipient], list[Recipient]]:
+    """Return the contact person and the firm, and the caseworkers who get a mail about new work.
+
+    It is one statement, since it runs for every case.
+    """
+    office = {"utility": utility, "roles": ["caseworker"], "small": SMALL_OFFICE}
+    applicant = {"people": [person_id] if person_id else [], "firms": [firm_id]}
+    rows = run_planned(session, _NEW_CASE, office | applicant)
+    staff = [Recipient(*row) for is_staff, *row in rows if is_staff and not is_practice(utility)]
+    return [Recipient(*row) for is_staff, *row in rows if not is_staff], staff
 
 
 def put(session: Session, person_id: str, **values: Any) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Sequence
 from typing import Any
 
 from sqlalchemy import update
@@ -32,6 +33,7 @@ from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import CaseParty
+from services.notify.directory.store import Recipient
 from services.notify.incidents.urgent_work import (
     link_to_incident,
     notify_documentation_owed,
@@ -43,6 +45,7 @@ from services.notify.notifications.case_events import (
     Notification,
     contact,
     firm,
+    recipients_of_new_case,
 )
 from services.notify.notifications.owner_events import OWNER_NOTIFICATIONS, send_owner_link
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
@@ -110,9 +113,13 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
         follow_order(work, event)
     if isinstance(event, OwnerLinkIssued):
         send_owner_link(work, event)
+    known = recipients_of_new_case(work, event) if isinstance(event, life.CaseReceived) else {}
     for notification in _NOTIFICATIONS_BY_EVENT.get(type(event), ()):
         if notification.when(event):
-            _notify(notification, event, work)
+            to = (
+                known[notification.to] if notification.to in known else notification.to(work, event)
+            )
+            _notify(notification, event, work, to)
 
 
 def on_case_disposed(event: CaseDisposed, work: Work) -> None:
@@ -163,7 +170,9 @@ def _job(event: CaseEvent) -> Words:
     return {"place": place, "customer": event.customer, "own_reference": event.own_reference}
 
 
-def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> None:
+def _notify(
+    notification: Notification[Any], event: CaseEvent, work: Work, to: Sequence[Recipient]
+) -> None:
     """Queue one notification, with a link to the portal that its recipients use."""
     to_staff = notification.to in (*STAFF, zone, handlers)
     page = links.operator if to_staff else links.contractor
@@ -187,7 +196,7 @@ def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> No
     enqueue.queue_message(
         work,
         notification.message,
-        notification.to(work, event),
+        to,
         values,
         about=f"{enqueue.event_id(work)}:staff" if to_staff else "",
         case_id=event.case_id,

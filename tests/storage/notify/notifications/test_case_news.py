@@ -77,7 +77,7 @@ def test_receipt_mail_uses_a_bounded_number_of_sql_statements(known: Driver) -> 
         rounds = [lanes.deliver_ordinary() for _ in range(2)]
     assert rounds == [1, 1]
     assert [isinstance(each, Drained) for each in rounds] == [False, True]
-    assert len(queueing) <= 4, queueing  # the case, the firm, its mail, and who wants new work
+    assert len(queueing) <= 3, queueing
     assert len(sending) <= 4, sending
 
 

@@ -104,7 +104,10 @@ def _release_phone(work: Work, email: str) -> str:
     if person is None or not staff.is_staff(work.session, email, work.actor.utility):
         raise CannotSetUp(f"{email} is not on the staff.")
     Account.lock(work, person.person_id).release_mobile("set-up --lost-phone")
-    return f"{email} enrols a new phone at the next login, with a link sent by email."
+    return (
+        f"{email} enrols a new phone at the next login, with a link sent by email. "
+        "Their passkeys and recovery codes have been deleted."
+    )
 
 
 def _merged_view(work: Work, args: argparse.Namespace) -> UtilityView:

@@ -33,7 +33,7 @@ from services.identity.model.practice import Practice
 from services.identity.people.rules.acting import Acting
 from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.people.store import personal_data
-from services.identity.store import calendars, hashing, invitations, people, practices
+from services.identity.store import calendars, hashing, invitations, people, practices, staff
 
 E = TypeVar("E", bound=Event)
 ERASED = "–"
@@ -163,6 +163,7 @@ class Account:
         person, old = self.person, self.person.mobile
         had_app = totps.of_person(self.work.session, person.person_id) is not None
         factors.remove_all(self.work.session, person.person_id)
+        staff.delete_waiting_phone_releases(self.work.session, person.person_id)
         self.end_access("credentials_changed")
         if old is None:
             if had_app:

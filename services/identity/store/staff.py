@@ -157,6 +157,12 @@ def lock_phone_release(
     return found
 
 
+def delete_waiting_phone_releases(session: Session, person_id: str) -> None:
+    """Delete the unconfirmed lost-phone requests about a person."""
+    waiting = PhoneRelease.person_id == person_id, PhoneRelease.confirmed_at.is_(None)
+    session.execute(delete(PhoneRelease).where(*waiting))
+
+
 def purge_phone_releases(session: Session, at: datetime) -> int:
     """Delete expired lost-phone requests. Their audit log entries remain."""
     gone = delete(PhoneRelease).where(PhoneRelease.expires_at < at)

@@ -199,3 +199,11 @@ def test_locked_or_inactive_administrator_does_not_count(driver: Driver, siri: A
         Account.lock(work, resting).deactivate(BERGEN)
     mine = ChangeStaffRoles(person_id=siri.user_id, roles=["editor"])
     assert isinstance(driver.refused(mine, siri), LastAdministrator)
+
+
+def test_a_released_phone_ends_the_waiting_requests(driver: Driver, siri: Actor, vera: str) -> None:
+    driver.request(AskStaffPhoneRelease(person_id=vera, checked=CHECKED), siri)
+    with begin(SYSTEM) as work:
+        Account.lock(work, vera).release_mobile("set-up --lost-phone")
+
+    assert driver.request(ListStaffPhoneReleases(), siri).items == []

@@ -37,7 +37,7 @@ users:
   save_roles: Save roles
   lost_phone: Lost phone
   lost_phone_words: First verify the person's identity, for example in person or by calling back on a number you know. They register a new mobile number at their next login, using a link sent by email.
-  lost_phone_two: First verify the person's identity. Another administrator must confirm before the change takes effect. The person then registers a new mobile number at their next login, using a link sent by email.
+  lost_phone_two: First verify the person's identity. A third person, who is an administrator, must confirm within a day. If there is none, IT must remove the phone on the server. The person then registers a new mobile number at their next login, using a link sent by email.
   checked: How did you verify their identity?
   checked_help: At least 10 characters. Do not include a national identity number.
   release: Remove old mobile number
@@ -95,7 +95,7 @@ staff:
   lead: Everyone who works in the operator portal at {utility}.
   invite_words: We send a personal link to the operator portal at {utility}. It is valid for 48 hours.
   releases: Lost phones awaiting confirmation
-  releases_words: Two administrators must confirm. Only confirm if you are sure of the person's identity.
+  releases_words: Two administrators must confirm within a day, or the request expires. Only confirm if you are sure of the person's identity.
   asked: "Reported by {name} {when}"
   on_server: "If there is no third administrator, IT must run this on the server:"
   not_you: Another administrator must confirm.

@@ -37,7 +37,7 @@ users:
   save_roles: Lagre rollene
   lost_phone: Mistet mobil
   lost_phone_words: Sjekk først hvem du snakker med, for eksempel ved oppmøte eller ved å ringe tilbake på et nummer du kjenner. Personen registrerer en ny mobil ved neste innlogging, med en lenke på e-post.
-  lost_phone_two: Sjekk først hvem du snakker med. En annen administrator må bekrefte før det gjelder. Personen registrerer så en ny mobil ved neste innlogging, med en lenke på e-post.
+  lost_phone_two: Sjekk først hvem du snakker med. En tredje person, som er administrator, må bekrefte innen et døgn. Er dere færre, må IT-drift fjerne mobilen på serveren. Personen registrerer så en ny mobil ved neste innlogging, med en lenke på e-post.
   checked: Hvordan sjekket du hvem det er?
   checked_help: Minst ti tegn. Ikke skriv fødselsnummer.
   release: Fjern den gamle mobilen
@@ -95,7 +95,7 @@ staff:
   lead: Alle som arbeider i Operatørportalen hos {utility}.
   invite_words: Vi sender en personlig lenke til Operatørportalen hos {utility}. Den gjelder i 48 timer.
   releases: Mistede mobiler som venter på bekreftelse
-  releases_words: To administratorer må bekrefte. Bekreft bare når du selv er trygg på hvem det gjelder.
+  releases_words: To administratorer må bekrefte innen et døgn, ellers faller meldingen bort. Bekreft bare når du selv er trygg på hvem det gjelder.
   asked: "Meldt av {name} {when}"
   on_server: "Finnes ingen tredje administrator, må IT-drift kjøre dette på serveren:"
   not_you: Noen andre enn du må bekrefte.

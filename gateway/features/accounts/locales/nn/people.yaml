@@ -37,7 +37,7 @@ users:
   save_roles: Lagre rollene
   lost_phone: Mista mobil
   lost_phone_words: Sjekk først kven du snakkar med, til dømes ved oppmøte eller ved å ringje tilbake på eit nummer du kjenner. Personen registrerer ein ny mobil ved neste innlogging, med ei lenkje på e-post.
-  lost_phone_two: Sjekk først kven du snakkar med. Ein annan administrator må stadfeste før det gjeld. Personen registrerer så ein ny mobil ved neste innlogging, med ei lenkje på e-post.
+  lost_phone_two: Sjekk først kven du snakkar med. Ein tredje person, som er administrator, må stadfeste innan eit døgn. Er de færre, må IT-drift fjerne mobilen på serveren. Personen registrerer så ein ny mobil ved neste innlogging, med ei lenkje på e-post.
   checked: Korleis sjekka du kven det er?
   checked_help: Minst ti teikn. Ikkje skriv fødselsnummer.
   release: Fjern den gamle mobilen
@@ -95,7 +95,7 @@ staff:
   lead: Alle som arbeider i Operatørportalen hos {utility}.
   invite_words: Vi sender ei personleg lenkje til Operatørportalen hos {utility}. Ho gjeld i 48 timar.
   releases: Mista mobilar som ventar på stadfesting
-  releases_words: To administratorar må stadfeste. Stadfest berre når du sjølv er trygg på kven det gjeld.
+  releases_words: To administratorar må stadfeste innan eit døgn, elles fell meldinga bort. Stadfest berre når du sjølv er trygg på kven det gjeld.
   asked: "Meldt av {name} {when}"
   on_server: "Finst det ingen tredje administrator, må IT-drift køyre dette på serveren:"
   not_you: Nokon andre enn du må stadfeste.

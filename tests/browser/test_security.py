@@ -107,7 +107,6 @@ def test_totp_and_recovery_codes_replace_sms(new_client: NewWindow, nora: Accoun
     log_out(window)
 
     give_password(window, nora)
-    page.select_option("[name=method]", "recovery")
     page.fill("main form:has([name=method]) [name=code]", codes[3].upper().replace("-", " "))
     page.click("main form:has([name=method]) [type=submit]")
     page.wait_for_url("**/saker")

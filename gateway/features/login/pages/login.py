@@ -41,6 +41,7 @@ router = shared_pages()
 PENDING_LOGIN_COOKIE = "login"
 """The cookie with a pending login's masked number, methods and return URL. It has no secrets."""
 _PENDING_LOGIN_SECONDS = 600
+_RECOVERY_CODE_LENGTH = 16
 ANSATTPORTEN_COOKIE = "ansattporten"
 """The cookie that marks a login through Ansattporten, so that logout continues there."""
 ANSATTPORTEN_LOGOUT = "/logg-ut/ansattporten"
@@ -212,7 +213,7 @@ async def complete_login(request: Request, caller: Public) -> Response:
             caller,
             CompleteFactor,
             attempt=attempt,
-            method=form.text("method", "sms"),
+            method="recovery" if _is_recovery(form.text("code")) else form.text("method", "sms"),
             code=form.text("code"),
             caller=caller.origin,
         )
@@ -251,6 +252,11 @@ def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) ->
     response.delete_cookie(PENDING_LOGIN_COOKIE, path="/logg-inn")
     response.delete_cookie(ANSATTPORTEN_COOKIE, path="/logg-ut")
     return response
+
+
+def _is_recovery(code: str) -> bool:
+    """Return whether a code has the length of a recovery code, whichever method was chosen."""
+    return sum(map(str.isalnum, code)) == _RECOVERY_CODE_LENGTH
 
 
 def remember_login(response: Response, step: LoginStep, til: str) -> None:

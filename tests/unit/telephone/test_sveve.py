@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import closing
 
 import pytest
 
+from deploy.local.paths import ROOT
 from services.notify.delivery.providers.sveve import Sveve
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Refused
@@ -42,3 +44,15 @@ def test_errors_in_a_200_response_name_the_account_or_the_recipient(sveve: Sandb
     fault = client(sveve, password="feil").text("+4790000001", "Hei", "")
     assert fault == AccountFault("sveve Feil brukernavn/passord", "SVEVE")
     assert isinstance(client(sveve).text("+4755500098", "Hei", ""), Refused)
+
+
+def test_no_text_asks_for_a_reply_which_sveve_would_not_deliver(sveve: Sandbox) -> None:
+    asks = re.compile("(?:Svar|Reply) 1")
+    files = (ROOT / "services/notify/delivery/messages").glob("*/??.yaml")
+    pages = [text for file in files if asks.search(text := file.read_text())]
+    for text in pages:
+        client(sveve).text("+4790000002", text, "")
+
+    sent = [x["body"] for x in sveve.http.get("/api/messages").json() if x["to"] == "+4790000002"]
+    assert len(sent) == len(pages) > 0
+    assert not [each for each in sent if asks.search(each)]

@@ -26,6 +26,13 @@ from services.notify.delivery.rules.text_length import shortened
 from services.notify.settings import SveveAccount
 
 LONGEST_TEXT = 1071
+WITHOUT_REPLY = {
+    "Svar 1 for å": "Bruk lenka for å",
+    "Reply 1 to": "Use the link to",
+    " Svar 1 når du har sett dette.": "",
+    " Reply 1 when you see this.": "",
+}
+"""Replacements in the duty centre's SMS. Sveve sends from a name, to which nobody can reply."""
 
 
 class Sveve:
@@ -41,6 +48,8 @@ class Sveve:
         """Send an SMS, shortened to Sveve's limit. Its delivery report repeats `ref`."""
         del valid_for  # Sveve has no such parameter
         number = to.removeprefix("+47").replace("+", "00")
+        for asking, instead in WITHOUT_REPLY.items():
+            body = body.replace(asking, instead)
         return self._send(to=number, msg=shortened(body, LONGEST_TEXT), ref=delivery_id)
 
     def status_of(self, provider_id: str) -> Found:

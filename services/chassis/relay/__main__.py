@@ -2,14 +2,28 @@
 
 from __future__ import annotations
 
+import os
 import signal
 import sys
 import threading
 
 from services.chassis import health, tracing
-from services.chassis.logging import set_up
+from services.chassis.logging import logger, set_up
 from services.chassis.relay.relay import Relay
 from services.chassis.settings import settings
+
+log = logger(__name__)
+WATCHDOG_SECONDS = 5.0
+
+
+def _exit_when_stalled(relay: Relay, stopping: threading.Event) -> None:
+    """End a hung relay, so that the service whose child it is starts a new one."""
+    while not stopping.wait(WATCHDOG_SECONDS):
+        try:
+            relay.ensure_healthy()
+        except TimeoutError:
+            log.error("relay_stalled")
+            os._exit(1)
 
 
 def main(service: str) -> None:
@@ -21,6 +35,8 @@ def main(service: str) -> None:
         signal.signal(number, lambda *_: stopping.set())
     relay = Relay(service, settings().database_url, settings().amqp_uri, stopping)
     health.serve(settings().metrics_port, {"relay": relay.ensure_healthy}, stopping)
+    if settings().run_relay:
+        threading.Thread(target=_exit_when_stalled, args=(relay, stopping), daemon=True).start()
     relay.run()
     tracing.stop()
 

@@ -159,6 +159,7 @@ class Instance:
     broker: str | None = None
     log_format: str = "pretty"
     servers_host: str = "127.0.0.1"
+    has_demo: bool = True
 
     @property
     def public_url(self) -> str:
@@ -203,6 +204,8 @@ def environment(
         names.remove("METRICS_PORT")
     values = {ALIASES.get(name, name): VALUES[name].format_map(facts) for name in names}
     passed_on = {name: os.environ[name] for name in inherited if name in os.environ}
+    if not instance.has_demo and "OIDC_PROVIDERS" in values:
+        values["OIDC_PROVIDERS"] = "[]"
     if inherited:
         passed_on |= tracing_settings(os.environ, process)
         values |= {name: os.environ.get(name, "") for name in FIKS_IO if name in values}

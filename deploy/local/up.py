@@ -77,6 +77,7 @@ def load_instance(options: Options, ports: tuple[str, ...]) -> Instance:
         secrets=open_secrets(options.data),
         broker=os.environ.get("AMQP_URI"),
         log_format="json" if options.silent else "pretty",
+        has_demo=options.seed or options.data.seeded.exists(),
     )
 
 

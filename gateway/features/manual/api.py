@@ -104,7 +104,7 @@ async def read_manual_picture(caller: Public, name: PathId) -> Response:
 
 @router.get("/manual/{slug}", summary="Get a manual chapter")
 async def get_manual_chapter(http: Request, caller: Public, slug: PathId) -> ManualText:
-    chapter = (await manual_of(http, caller, by_case_types=False)).chapters.get(slug)
+    chapter = (await manual_of(http, caller, slug)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound
     return ManualText(

@@ -11,6 +11,7 @@ from gateway.platform.manifests import manifests
 from gateway.platform.rpc import Services, or_none
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
+from gateway.ui.manual.shipped import conditional_case_types
 from gateway.ui.page import features_off
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.chassis.messages import Envelope
@@ -76,13 +77,18 @@ class Library:
         await or_none(anonymous_call, within=LONGEST_WAIT)
 
 
-async def manual_of(request: Request, caller: Caller, *, by_case_types: bool = True) -> Manual:
-    """Return the manual for the utility's modules and, unless told not to ask, its case types."""
-    off = features_off(request, caller)
-    if by_case_types and caller.portal == "contractor":
+async def manual_of(request: Request, caller: Caller, slug: str = "") -> Manual:
+    """Return the manual for the utility's modules and case types.
+
+    A caller that reads only the chapter `slug` saves a call if that depends on no case type.
+    """
+    off, conditional = features_off(request, caller), conditional_case_types()
+    if (not slug or conditional.get(slug)) and caller.portal == "contractor":
         offered = caller.call(ListCaseTypes(utility=caller.utility))
         if catalogue := await or_none(offered, within=LONGEST_WAIT):
             named = {each.manual.removeprefix("/hjelp/") for each in catalogue.items}
             entries = (entry for each in manifests() for entry in each.chapters)
             off |= {each.slug for each in entries if each.is_for_case_types} - named
+            codes = {code for each in conditional.values() for code in each}
+            off |= codes - {each.code for each in catalogue.items}
     return await gateway_of(request).part(Library).of(caller, off)

@@ -67,7 +67,8 @@ def manual_with(
 ) -> Manual:
     """Build a manual in which a utility's own chapters replace or extend the built-in ones.
 
-    `off` has the features that the utility lacks, and the chapters of case types it does not offer.
+    `off` has the features that the utility lacks, and the case types it does not offer, with their
+    chapters.
     """
     written = {each.slug: each for each in own}
     groups = groups_of(portal)

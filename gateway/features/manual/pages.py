@@ -50,7 +50,7 @@ async def note_unanswered(request: Request, caller: Public) -> Response:
 
 @router.get("/hjelp/{slug}")
 async def show_chapter(request: Request, caller: Public, slug: str) -> Response:
-    chapter = (await manual_of(request, caller, by_case_types=False)).chapters.get(slug)
+    chapter = (await manual_of(request, caller, slug)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound
     return await page(

@@ -62,13 +62,23 @@ def shipped_chapter(slug: str, language: Language, off: frozenset[str] = frozens
     """Load a built-in chapter for a portal that lacks `off`. Raises KeyError for an unknown slug.
 
     The file's first line is `# Title`; the other headings are promoted one level. `[[news:text]]`
-    is shown only with that module, or with `sms`, and `[[!news:text]]` only without it.
+    is shown only with that module, case type or `sms`, and `[[!news:text]]` only without it.
     """
     source = chapter_file(slug, language).read_text(encoding="utf-8")
     source = _CONDITIONAL.sub(lambda x: x[3] if (x[2] in off) == bool(x[1]) else "", source)
     title, _, text = source.replace("\n##", "\n#").partition("\n")
     anchors = () if language == "nb" else tuple(shipped_chapter(slug, "nb", off).anchors.values())
     return chapter_of(slug, title.lstrip("# "), text, anchors=anchors)
+
+
+@lru_cache(maxsize=1)
+def conditional_case_types() -> Mapping[str, frozenset[str]]:
+    """Return, for each chapter, the codes of the case types on which parts of it depend."""
+    found = {
+        slug: _CONDITIONAL.findall(file.read_text("utf-8"))
+        for slug, file in _chapter_files("nb").items()
+    }
+    return {slug: frozenset(x[1] for x in parts if x[1].isupper()) for slug, parts in found.items()}
 
 
 @lru_cache(maxsize=1)

@@ -6,6 +6,7 @@ import re
 from html import unescape
 
 import pytest
+import yaml
 
 from deploy.local.paths import ROOT
 from gateway.features.manual.manual import shipped_manual
@@ -18,7 +19,8 @@ from tests.journeys.test_modules import LINK, VARYING
 
 PROMISES = {
     "duty_centre": r"vaktsentral|duty centre|akutte meldinger:|\(/hendelser|\(/akutt",
-    "orders": r"bestiller dere fra saken|bestiller arbeid|order work on",
+    "orders": r"bestiller de(?:re)? (?:fr[aå]|det på) sak|bestiller arbeid"
+    r"|order work on|place an order on",
     "seminars": r"fagdag|seminar",
     "news": r"nyhetene|nyhenda|\(/nyheter",
     "practice": r"\(/oving",
@@ -60,6 +62,32 @@ def test_the_manual_promises_nothing_that_is_missing(off):
     assert not found, "\n".join(found)
 
 
+OWN_MESSAGES = {
+    "duty_centre": ("incident", "test_alarm", "urgent", "emergency", "on_call", "duty"),
+    "seminars": ("seminar",),
+    "address_alerts": ("public_notice", "address_alert"),
+    "sms": (),
+}
+"""How the names of a feature's own messages begin. They are not sent while it is off."""
+
+
+@pytest.mark.parametrize("off", [*MODULES, "sms"])
+def test_no_other_features_mail_or_letter_promises_what_is_missing(off):
+    own = OWN_MESSAGES.get(off, ()) + (OWN_MESSAGES["duty_centre"] if off == "sms" else ())
+    texts = {
+        file: str(yaml.safe_load(file.read_text()).get("email", ""))
+        for file in (ROOT / "services/notify/delivery/messages").glob("*/??.yaml")
+        if not file.parent.name.startswith(own)
+    }
+    texts |= {
+        x: x.read_text() for x in ROOT.glob("services/documents/letters/texts/*/letters.yaml")
+    }
+
+    assert len(texts) > 300
+    found = [f"{file}: {each}" for file, text in texts.items() for each in promises(text, [off])]
+    assert not found, "\n".join(found)
+
+
 def test_no_shipped_condition_tells_a_firm_to_order_in_the_portal():
     texts = (ROOT / "services/cases/catalogue/starting_texts/condition.yaml").read_text()
 
@@ -85,7 +113,9 @@ def crawl(town, who):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("off", [MODULES, ("sms", "duty_centre")], ids=["modules", "sms"])
+@pytest.mark.parametrize(
+    "off", [MODULES, *((each,) for each in MODULES), ("sms", "duty_centre")], ids="+".join
+)
 def test_no_page_promises_what_is_missing(life, monkeypatch, off):
     life.others.call(SetModules(off=[each for each in off if each in MODULES]))
     if "sms" in off:
@@ -103,3 +133,11 @@ def test_the_manual_lists_only_the_chapters_of_offered_case_types(life):
 
     contents = life.town.get("a", "/hjelp").text
     assert ('/hjelp/paslipp-fett"' in contents, '/hjelp/paslipp-olje"' in contents) == (False, True)
+
+
+def test_a_chapter_about_several_case_types_leaves_out_those_that_are_not_offered(life):
+    life.others.call(SetRules(not_offered=["DISP", "VANNPOST"]))
+
+    text = life.town.shown("/hjelp/under-saken", "a") + life.town.shown("/hjelp/tilknytning", "a")
+    offered = ("Reviderte planer", "Dispensasjon", "Midlertidig tilknytning", "Brannhydranter")
+    assert [each in text for each in offered] == [True, False, True, False]

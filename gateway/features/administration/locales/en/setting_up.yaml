@@ -108,7 +108,7 @@ utility:
   coordinate_system: Coordinate system
   coordinate_system_help: Applies to surveys, zones and forms. Stored geometry keeps its place.
   centre: Default map centre
-  centre_help: Latitude and longitude, for example 60.39, 5.32.
+  centre_help: Latitude and longitude in decimal degrees, separated by a comma. You can copy them from an online map.
   professions: Trades you work with
   professions_help: Firms choose from these, and announcements can be targeted at them. A firm that already has another trade keeps it.
   contractors: Firms log in at

@@ -108,7 +108,7 @@ utility:
   coordinate_system: Koordinatsystem
   coordinate_system_help: Gjelder innmålinger, soner og skjema. Det som er lagret, blir liggende der det er.
   centre: Hvor kartene åpner
-  centre_help: Breddegrad og lengdegrad, for eksempel 60.39, 5.32.
+  centre_help: Breddegrad og lengdegrad i desimalgrader, med komma mellom. Du kan kopiere dem fra et kart på nettet.
   professions: Fagområder dere arbeider med
   professions_help: Foretak velger blant disse, og kunngjøringer kan rettes mot dem. Foretak som alt har et annet fagområde, beholder det.
   contractors: Foretakene logger inn på

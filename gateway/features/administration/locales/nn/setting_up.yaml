@@ -108,7 +108,7 @@ utility:
   coordinate_system: Koordinatsystem
   coordinate_system_help: Gjeld innmålingar, soner og skjema. Det som er lagra, blir liggjande der det er.
   centre: Kvar karta opnar
-  centre_help: Breiddegrad og lengdegrad, til dømes 60.39, 5.32.
+  centre_help: Breiddegrad og lengdegrad i desimalgrader, med komma mellom. Du kan kopiere dei frå eit kart på nettet.
   professions: Fagområde de arbeider med
   professions_help: Føretak vel mellom desse, og kunngjeringar kan rettast mot dei. Føretak som alt har eit anna fagområde, får behalde det.
   contractors: Føretaka loggar inn på

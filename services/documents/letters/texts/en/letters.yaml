@@ -111,7 +111,7 @@ acceptance:
   review: If anything is wrong, or you want a caseworker to look at the notice, write to us on the case in the portal.
   remark_heading: Remark
   next_heading: What happens next?
-  next: If you need us to work on the public network, place an order on the case in the portal before you start. The case also shows what to deliver when the work is complete.
+  next: If you need us to work on the public network, arrange it with us before you start. The case in the portal shows what to deliver when the work is complete.
   done: "You reported that the work was completed on {day}. The attachments to the notice count as its documentation, and the case is closed."
   duty: "Still to do: {duty}. Due by {day}."
 statement:

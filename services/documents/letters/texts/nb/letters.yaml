@@ -111,7 +111,7 @@ acceptance:
   review: Er noe feil, eller vil dere at en saksbehandler skal se på meldingen, skriver dere til oss på saken i Entreprenørportalen.
   remark_heading: Merknad
   next_heading: Hva skjer nå?
-  next: Trenger dere oss på det offentlige nettet, bestiller dere det på saken i Entreprenørportalen før dere starter. Der ser dere også hva dere skal levere når arbeidet er ferdig.
+  next: Trenger dere oss på det offentlige nettet, må det være avtalt før dere starter. Saken i Entreprenørportalen viser hva dere skal levere når arbeidet er ferdig.
   done: "Dere har meldt at arbeidet var ferdig {day}. Vedleggene i meldingen gjelder som dokumentasjon, og saken er avsluttet."
   duty: "Dette gjenstår: {duty}. Fristen er {day}."
 statement:

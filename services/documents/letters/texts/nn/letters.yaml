@@ -111,7 +111,7 @@ acceptance:
   review: Er noko feil, eller vil de at ein saksbehandlar skal sjå på meldinga, skriv de til oss på saka i Entreprenørportalen.
   remark_heading: Merknad
   next_heading: Kva skjer no?
-  next: Treng de oss på det offentlege nettet, bestiller de det på saka i Entreprenørportalen før de startar. Der ser de òg kva de skal levere når arbeidet er ferdig.
+  next: Treng de oss på det offentlege nettet, må det vere avtalt før de startar. Saka i Entreprenørportalen viser kva de skal levere når arbeidet er ferdig.
   done: "De har meldt at arbeidet var ferdig {day}. Vedlegga i meldinga gjeld som dokumentasjon, og saka er avslutta."
   duty: "Dette står att: {duty}. Fristen er {day}."
 statement:

@@ -6,7 +6,7 @@ email:
 
     {utility} has accepted your notice in case {number} ({type}, {place}).
 
-    If you need us to work on the public network, place an order on the case page before you start. Report there when the work is complete.
+    If you need us to work on the public network, arrange it with us before you start. Report on the case page when the work is complete.
 
     {reason}
   action: Open the case

@@ -6,7 +6,7 @@ email:
 
     {utility} har tatt meldingen til etterretning: sak {number} ({type}, {place}).
 
-    Trenger dere oss på det offentlige nettet, bestiller dere det på saken før dere starter. Meld fra der når dere er ferdige.
+    Trenger dere oss på det offentlige nettet, må det være avtalt før dere starter. Meld fra på saken når dere er ferdige.
 
     {reason}
   action: Åpne saken

@@ -6,7 +6,7 @@ email:
 
     {utility} har teke meldinga til etterretning: sak {number} ({type}, {place}).
 
-    Treng de oss på det offentlege nettet, bestiller de det på saka før de startar. Meld frå der når de er ferdige.
+    Treng de oss på det offentlege nettet, må det vere avtalt før de startar. Meld frå på saka når de er ferdige.
 
     {reason}
   action: Opne saka

@@ -8,5 +8,5 @@ email:
 
     It was accepted automatically, because the answers meet the rule “{rule}”, version {version}. If anything is wrong, or you want a caseworker to look at the notice, write to us on the case.
 
-    If you need us to work on the public network, place an order on the case page before you start. Report there when the work is complete.
+    If you need us to work on the public network, arrange it with us before you start. Report on the case page when the work is complete.
   action: Open the case

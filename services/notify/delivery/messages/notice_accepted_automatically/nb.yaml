@@ -8,5 +8,5 @@ email:
 
     Det skjedde automatisk, fordi svarene oppfyller regelen «{rule}», utgave {version}. Er noe feil, eller vil dere at en saksbehandler skal se på meldingen, skriver dere til oss på saken.
 
-    Trenger dere oss på det offentlige nettet, bestiller dere det på saken før dere starter. Meld fra der når dere er ferdige.
+    Trenger dere oss på det offentlige nettet, må det være avtalt før dere starter. Meld fra på saken når dere er ferdige.
   action: Åpne saken

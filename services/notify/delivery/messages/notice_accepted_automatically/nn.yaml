@@ -8,5 +8,5 @@ email:
 
     Det skjedde automatisk, fordi svara oppfyller regelen «{rule}», utgåve {version}. Er noko feil, eller vil de at ein saksbehandlar skal sjå på meldinga, skriv de til oss på saka.
 
-    Treng de oss på det offentlege nettet, bestiller de det på saka før de startar. Meld frå der når de er ferdige.
+    Treng de oss på det offentlege nettet, må det vere avtalt før de startar. Meld frå på saka når de er ferdige.
   action: Opne saka

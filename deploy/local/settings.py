@@ -74,7 +74,8 @@ VALUES = {
     "HEARTBEAT": '{{"url": "http://127.0.0.1:{sandbox_port}/hjerteslag"}}',
     "TEST_ALARMS": "{{}}",
     "NOTICE_LISTS": '{{"fjordby":["driftsvarsel@lister.example"]}}',
-    "WEBHOOK_TARGETS": "{{}}",
+    "WEBHOOK_TARGETS": '{{"firms": ["http://127.0.0.1:{sandbox_port}"], '
+    '"utility": ["http://127.0.0.1:{sandbox_port}"]}}',
     "TELEPHONY": "sms_and_calls",
     "TWILIO_BASE_URL": "http://127.0.0.1:{sandbox_port}",
     "TWILIO_ACCOUNT_SID": "{twilio_sid}",

@@ -22,6 +22,7 @@ from . import (
     twilio_lookup,
     twilio_messages,
     vonage,
+    webhooks,
 )
 from .guard import Guard
 from .twilio_http import Refused
@@ -40,6 +41,7 @@ def build(world: World) -> FastAPI:
         app.include_router(part.router)
     app.include_router(twilio_account.router)
     app.include_router(sveve.router)
+    app.include_router(webhooks.router)
     app.include_router(ansattporten.router)
     app.include_router(mail_replies.router)
     app.include_router(registry.routes())

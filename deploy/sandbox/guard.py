@@ -23,7 +23,7 @@ HEADERS = {
 
 
 class Guard:
-    """Rejects unknown host names (421) and cross-origin writes (403)."""
+    """Rejects unknown host names (421), cross-origin writes and misdirected webhooks (403)."""
 
     def __init__(self, app: ASGIApp, names: frozenset[str]) -> None:
         self._app = app
@@ -33,7 +33,7 @@ class Guard:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        refusal = self._refusal(scope["method"], Headers(scope=scope))
+        refusal = self._refusal(scope["method"], scope["path"], Headers(scope=scope))
         if refusal is not None:
             await refusal(scope, receive, send)
             return
@@ -47,10 +47,12 @@ class Guard:
 
         await self._app(scope, receive, send_guarded)
 
-    def _refusal(self, method: str, headers: Headers) -> PlainTextResponse | None:
+    def _refusal(self, method: str, path: str, headers: Headers) -> PlainTextResponse | None:
         host = headers.get("host", "")
         if _name(f"//{host}") not in self._names:
             return PlainTextResponse("unknown host", 421)
+        if "webhook-id" in headers and not path.startswith("/webhooks/"):
+            return PlainTextResponse("webhooks are received below /webhooks/", 403)
         origin = headers.get("origin")
         foreign = origin is not None and urlsplit(origin).netloc != host
         if method not in {"GET", "HEAD"} and foreign:

@@ -1,7 +1,8 @@
 """The sandbox's shared state, created once per process."""
 
+from collections import deque
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import Depends, Request
 
@@ -23,6 +24,8 @@ from .sveve_callbacks import SveveCallbacks
 from .texting import Texting
 from .vonage_callbacks import VonageCallbacks
 
+MAX_WEBHOOKS = 500
+
 
 class World:
     """Holds the sandbox's components. Call `open` and `close` in the same event loop."""
@@ -34,6 +37,7 @@ class World:
         self.accounts = TelephoneAccounts()
         self.heartbeats = 0
         self.last_heartbeat: datetime | None = None
+        self.webhooks: deque[dict[str, Any]] = deque(maxlen=MAX_WEBHOOKS)
         self.people = People()
         self.tokens = Tokens()
         self.ansattporten_tokens = Tokens(key=self.tokens.key)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import re
 import subprocess
@@ -15,7 +14,6 @@ from deploy.local.isolated_tools import program
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.visitor import Visitor
 from tests.support.documentation import example
-from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.own_portal, pytest.mark.timeout(900), pytest.mark.proof]
 GUIDE = "programmers-guide.md"
@@ -25,11 +23,7 @@ SCOPES = ["cases:read", "cases:write", "webhooks:manage"]
 def test_the_guide_submits_a_case_and_receives_its_webhook(
     testbed: Description, tmp_path: Path
 ) -> None:
-    tools, port = program("openapi-python-client").parent, free_port()
-    origin = f"http://127.0.0.1:{port}"
-    testbed.control.stop("notify")
-    testbed.control.start("notify", {"WEBHOOK_TARGETS": json.dumps({"firms": [origin]})})
-    testbed.control.wait_ready("notify", within=120)
+    tools = program("openapi-python-client").parent
     with Visitor(testbed) as firm:
         firm.log_in_anew(*FIRM_ADMIN)
         key = firm.post("/firm/api-keys", {"name": "Guide", "scopes": SCOPES})
@@ -37,8 +31,7 @@ def test_the_guide_submits_a_case_and_receives_its_webhook(
         "PATH": f"{tools}:{os.defpath}",
         "PORTAL_URL": testbed.base_url,
         "API_KEY": key["secret"],
-        "WEBHOOK_URL": f"{origin}/changes",
-        "WEBHOOK_PORT": str(port),
+        "WEBHOOK_URL": f"{testbed.sandbox_url}/webhooks/guide",
     }
 
     def run(*command: str) -> str:

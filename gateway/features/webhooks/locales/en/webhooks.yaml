@@ -66,7 +66,7 @@ webhooks:
 field:
   webhook_url_invalid: Enter the whole address in ASCII, without spaces, for example https://orders.example/portal.
   webhook_url_credentials: The address cannot contain a user name or password.
-  webhook_url_not_https: The address must begin with https:// and use the standard port 443.
+  webhook_url_not_https: The address must begin with https:// and use the standard port 443. The portal's operator can allow other addresses.
   webhook_url_not_public: The address must be reachable from the internet. The portal's operator must first allow an internal address.
   webhook_type_unknown: One of the change types does not exist.
   webhook_replay_which: Give either one delivery or a time to send from.

@@ -66,7 +66,7 @@ webhooks:
 field:
   webhook_url_invalid: Skriv hele adressen, uten mellomrom og æ, ø og å, for eksempel https://ordre.example/portal.
   webhook_url_credentials: Adressen kan ikke inneholde brukernavn eller passord.
-  webhook_url_not_https: Adressen må begynne med https:// og bruke standardporten 443.
+  webhook_url_not_https: Adressen må begynne med https:// og bruke standardporten 443. Den som drifter portalen, kan tillate andre adresser.
   webhook_url_not_public: Adressen må kunne nås fra internett. Interne adresser må først tillates av den som drifter portalen.
   webhook_type_unknown: En av endringstypene finnes ikke.
   webhook_replay_which: Oppgi enten én melding eller et tidspunkt å sende fra.

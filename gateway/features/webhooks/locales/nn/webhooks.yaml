@@ -66,7 +66,7 @@ webhooks:
 field:
   webhook_url_invalid: Skriv heile adressa, utan mellomrom og æ, ø og å, til dømes https://ordre.example/portal.
   webhook_url_credentials: Adressa kan ikkje innehalde brukarnamn eller passord.
-  webhook_url_not_https: Adressa må byrje med https:// og bruke standardporten 443.
+  webhook_url_not_https: Adressa må byrje med https:// og bruke standardporten 443. Den som driftar portalen, kan tillate andre adresser.
   webhook_url_not_public: Adressa må kunne nåast frå internett. Interne adresser må først tillatast av den som driftar portalen.
   webhook_type_unknown: Ein av endringstypane finst ikkje.
   webhook_replay_which: Oppgi anten éi melding eller eit tidspunkt å sende frå.

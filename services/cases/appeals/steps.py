@@ -140,6 +140,8 @@ def handle_appeal(
     for example, a late appeal must first be admitted on the appealed case.
     """
     row = case.row
+    if "settled_at" in changes:
+        changes["outcome"] = step
     restores = action in RESTORING and row.appeal is not None and row.lifecycle != "appeal"
     is_other = row.appeal is not None and row.appeal.registered_for == "other_party"
     case.apply(

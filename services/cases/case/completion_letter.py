@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import letter_summary
+from services.cases.case import letter_summary, work_reports
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.completion import (
     CompletionLetterOrdered,
@@ -14,7 +14,7 @@ from services.cases.contract.events.completion import (
 )
 from services.cases.contract.types.completion import ChecklistItem
 from services.cases.domain.inspections import needs_reinspection
-from services.cases.store import orders
+from services.cases.store import cases, orders
 
 
 def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None) -> None:
@@ -39,12 +39,23 @@ def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None
             if not each.answered_at
         ],
     )
+    remark = work_reports.remark(case)
     case.emit(
         CompletionLetterOrdered,
         client=case.client,
         summary=summary,
         answers=letter_summary.answers(case),
+        remark="" if row.withheld and row.withheld.hides_text(remark) else remark,
     )
+
+
+def replace(case: LockedCase) -> None:
+    """Order a new letter for a case that has one, after its answers were corrected."""
+    row = case.row
+    if row.is_completed and row.completion_letter_at:
+        closing = cases.find_last_closing(case.work.session, row.id)
+        if closing:
+            order(case, closed_by=closing.by_name, closed_at=closing.at)
 
 
 def _reviewed(item: ChecklistItem) -> ReviewedItem:

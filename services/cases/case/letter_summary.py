@@ -8,7 +8,8 @@ from typing import Any
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.form_check import condition_holds
 from services.cases.catalogue.receipt import technical_answers
-from services.cases.contract.types.decisions import PermitSummary
+from services.cases.contract.operations.decisions import ProposeDecision
+from services.cases.contract.types.decisions import DecisionView, PermitSummary
 from services.cases.contract.types.enums import Texts
 from services.cases.domain.transitions.base import APPROVED
 
@@ -19,12 +20,20 @@ def answers(case: GuardedCase) -> list[tuple[Texts, Texts]]:
     return technical_answers(case.type, withheld.form(shown) if withheld else shown)
 
 
-def of_decision(case: GuardedCase, outcome: str, start_by: datetime | None) -> dict[str, Any]:
+def of_decision(
+    case: GuardedCase, decision: DecisionView | ProposeDecision, start_by: datetime | None
+) -> dict[str, Any]:
     """Return the `permit` of a decision event."""
-    if outcome not in APPROVED:
+    if decision.outcome not in APPROVED:
         return {}
     shown = case.type.visible(case.row.form)
     parts = case.work_terms.documentation if case.work_terms else []
-    required = [x.label for x in parts if x.required and condition_holds(x.shown_when, shown)]
-    permit = PermitSummary(answers=answers(case), documentation=required, start_by=start_by)
+    parts = [each for each in parts if condition_holds(each.shown_when, shown)]
+    permit = PermitSummary(
+        answers=answers(case),
+        documentation=[each.label for each in parts if each.required],
+        optional_documentation=[each.label for each in parts if not each.required],
+        conditions_to_document=len(decision.conditions) if case.work_terms else 0,
+        start_by=start_by,
+    )
     return {"permit": permit}

@@ -22,7 +22,7 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
-from services.cases.domain.deadlines import interim_due
+from services.cases.domain.deadlines import check_expected_by, interim_due
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
@@ -129,6 +129,8 @@ class LockedCase(VisibleCase):
         at = since or self.received_at
         if not self.row.is_ex_officio:
             self._count_handling_time(transition, before, at)
+        if "completion_reported" in (before, self.row.status):
+            self._expect_check(transition, at)
         for plugin in PLUGINS:
             plugin.on_transition(self, Change(action, before, at))
         return transition
@@ -141,6 +143,14 @@ class LockedCase(VisibleCase):
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, at)
+
+    def _expect_check(self, transition: Transition, at: datetime) -> None:
+        """Give an expected date to documentation that awaits its check. The clock has stopped."""
+        row = self.row
+        if row.status == "completion_reported" and row.waiting_on == "utility":
+            row.expected_by = row.expected_by or check_expected_by(at)
+        elif transition.clock == "untouched":
+            row.expected_by = None
 
     @property
     def has_open_question(self) -> bool:

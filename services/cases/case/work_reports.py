@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from services.cases.case import obligations
+from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.domain.transitions.base import APPROVED, TO_BE_BUILT
 from services.cases.store import cases
@@ -30,3 +31,10 @@ def undo(case: LockedCase, reason: str) -> None:
         since = [each for each in history if row.decided_at is None or each.at >= row.decided_at]
         ended = [x.facts[LAPSE] for x in since if x.action in REPORTS and LAPSE in x.facts]
         row.started_at, row.lapses_at = None, datetime.fromisoformat(ended[0]) if ended else None
+
+
+def remark(case: GuardedCase) -> str:
+    """Return what the firm wrote about the work when it last reported it as completed."""
+    history = cases.list_history(case.work.session, case.row.id) if case.row.completed_on else ()
+    reports = [each.facts.get("reason") for each in history if each.action == "deliver_completion"]
+    return str(reports[-1] or "") if reports else ""

@@ -25,6 +25,8 @@ REMIND_WORKING_DAYS = 3
 """Working days before a deficiency letter's last day at which the firm is reminded."""
 CLOSING_WORKING_DAYS = 10
 """Working days between the warning to the firm and the closing of an unanswered case."""
+CHECK_WORKING_DAYS = 10
+"""Working days within which the utility expects to check submitted final documentation."""
 DRAFT_LIFETIME = timedelta(days=90)
 """How long a draft is retained after its last save."""
 DRAFT_WARNING = timedelta(days=14)
@@ -210,3 +212,8 @@ def _days_used(turn: Turn, limit: DeadlineRule) -> int:
     if turn.until is None:
         return 0
     return limit.days_between(local_day(turn.since), local_day(turn.until))
+
+
+def check_expected_by(submitted_at: datetime) -> datetime:
+    """Return when the utility expects to have checked final documentation."""
+    return end_of_day(add_working_days(local_day(submitted_at), CHECK_WORKING_DAYS))

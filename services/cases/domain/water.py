@@ -51,6 +51,11 @@ class Water:
         )
 
     @property
+    def awaits_shut_off(self) -> bool:
+        """Whether the water is on, and an open order will shut it off."""
+        return not self.is_off and not self.leaves_nothing_to_turn_on
+
+    @property
     def is_planned_backwards(self) -> bool:
         """Whether the water is on and a turn-on is scheduled before the shut-off."""
         coming = sorted(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
+from services.cases.case import completion_letter, letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import (
     ActionNotOpen,
@@ -158,7 +159,10 @@ def report_meter_work(request: ReportMeterWork, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     if case.by_firm and not work.actor.firm_approved:
         raise FirmNotApproved
+    stated = letter_summary.answers(case)
     meter_work.report(case, request)
+    if letter_summary.answers(case) != stated:
+        completion_letter.replace(case)
     return case.view()
 
 

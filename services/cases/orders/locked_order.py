@@ -196,7 +196,10 @@ class LockedOrder(VisibleOrder):
 
         Raises the same errors as `apply`.
         """
-        return order_moves.choose(self.context, action)
+        move = order_moves.choose(self.context, action)
+        if action == "complete" and self.row.kind == "turn_on" and self.water.awaits_shut_off:
+            raise ActionNotOpen(action=action, status=self.row.status, reason="not_shut_off")
+        return move
 
     def apply(self, action: str, *, reason: str = "", status: OrderStatus | None = None) -> None:
         """Perform an order action and add it to the timeline; `status` overrides its target.

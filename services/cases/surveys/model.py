@@ -8,7 +8,7 @@ from sqlalchemy import ForeignKey, Index, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.model.base import Base, Json
-from services.chassis.messages.as_built import PermitAspect
+from services.chassis.messages.as_built import PermitAspect, SurveyDeviation
 
 
 class SurveyComparison(Base):
@@ -30,5 +30,7 @@ class SurveyComparison(Base):
     """A hash of the permit and the survey's document ids."""
     differences: Mapped[list[PermitAspect] | None] = mapped_column(Json(list[PermitAspect]))
     """None until the result arrives."""
+    deviations: Mapped[list[SurveyDeviation] | None] = mapped_column(Json(list[SurveyDeviation]))
+    """The values behind `differences`. None if an earlier release made the comparison."""
     refresh_at: Mapped[datetime | None]
     """When to check the fingerprint again, and repeat an unanswered request."""

@@ -9,6 +9,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Change, Plugin
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.completion import (
+    CompletionLetterOrdered,
     CompletionReported,
     DocumentationApproved,
     FileTakenBack,
@@ -19,7 +20,7 @@ from services.cases.contract.types.objections import Objection
 from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.surveys import store
 from services.cases.surveys.comparison import refresh_comparison
-from services.cases.surveys.explanations import survey_reasons
+from services.cases.surveys.explanations import list_deviations, survey_reasons
 from services.cases.surveys.rules import has_approved_survey
 from services.chassis.messages import Event
 from services.documents.contract.events import DocumentAccepted, DocumentRejected
@@ -55,6 +56,8 @@ class Surveys(Plugin):
     def event_fields(self, case: GuardedCase, event: type[CaseEvent]) -> dict[str, Any]:
         if event is DocumentationApproved:
             return {"has_as_built": has_approved_survey(case.after_approval.checklist())}
+        if event is CompletionLetterOrdered:
+            return {"deviations": list_deviations(case)}
         return {}
 
     def objections(self, case: GuardedCase, found: list[Objection]) -> list[Objection]:

@@ -13,4 +13,4 @@ def on_survey_compared(event: SurveyCompared, work: Work) -> None:
     cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     stored = store.lock(work.session, event.case_id)
     if stored and stored.fingerprint == event.fingerprint:
-        stored.differences = event.differences
+        stored.differences, stored.deviations = event.differences, event.deviations

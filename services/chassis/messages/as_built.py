@@ -78,3 +78,14 @@ class AsBuiltBasis(Message):
     def has_package(self) -> bool:
         """Whether the case has an approved survey to export."""
         return self.approved_at is not None and bool(self.survey_ids)
+
+
+class SurveyDeviation(Message):
+    """One way in which a survey differs from the permit. Only the aspect is always known."""
+
+    aspect: PermitAspect
+    service: str | None = None
+    permitted: list[int | str] = []
+    """Dimensions in millimetres, or material codes."""
+    surveyed: list[int | str] = []
+    distance_m: float | None = None

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from typing import ClassVar, Literal
 
 from services.chassis.messages import Event
-from services.chassis.messages.as_built import PermitAspect
+from services.chassis.messages.as_built import PermitAspect, SurveyDeviation
 from services.chassis.messages.photos import Taken
 from services.documents.contract.types import (
     Direction,
@@ -216,6 +216,7 @@ class SurveyCompared(Event):
     case_id: str
     fingerprint: str
     differences: list[PermitAspect]
+    deviations: list[SurveyDeviation] = []
 
 
 class PhotoAccepted(Event):

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Texts
 from services.chassis.i18n import (
     BoundTexts,
@@ -24,7 +25,6 @@ from services.documents.letters.content import (
     AdvanceNoticeContent,
     AppealContent,
     ClosingContent,
-    CompletionContent,
     DecisionContent,
     DeficiencyContent,
     FirmDecisionContent,
@@ -144,7 +144,7 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
         names = {"client": content.client.name, "firm": content.firm.name}
         body.append(paragraph(texts("decision.client", **names)))
     if content.permit:
-        body += _answers(texts("decision.work_heading"), content.permit.answers, texts)
+        body += answer_section(texts("decision.work_heading"), content.permit.answers, texts)
     if content.conditions:
         body.append(heading(texts("decision.conditions_heading")))
         body.append(numbered(content.conditions))
@@ -159,7 +159,9 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
     ]
 
 
-def _answers(title: str, answers: list[tuple[Texts, Texts]], texts: BoundTexts) -> list[Block]:
+def answer_section(
+    title: str, answers: list[tuple[Texts, Texts]], texts: BoundTexts
+) -> list[Block]:
     rows = [[cell[texts.language] for cell in row] for row in answers]
     return [heading(title), answer_list(rows, texts)] if rows else []
 
@@ -168,11 +170,20 @@ def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
     permit, language = content.permit, texts.language
     if permit and permit.start_by:
         yield texts("decision.start_by", day=show_date(last_day(permit.start_by), language))
-    if permit and permit.documentation:
-        items = (f"– {label[language]}" for label in permit.documentation)
-        yield "\n".join([texts("decision.documentation"), *items])
+    if permit and (demanded := list(_documentation(permit, texts))):
+        yield "\n".join([texts("decision.documentation"), *(f"– {each}" for each in demanded)])
     if content.fee:
         yield texts("decision.fee", amount=show_number(content.fee.total_ore / 100, language, 2))
+
+
+def _documentation(permit: PermitSummary, texts: BoundTexts) -> Iterator[str]:
+    yield from (label[texts.language] for label in permit.documentation)
+    if count := permit.conditions_to_document:
+        numbers = ", ".join(str(each) for each in range(1, count + 1))
+        yield texts("decision.document_conditions", numbers=numbers)
+    if permit.optional_documentation:
+        labels = ", ".join(label[texts.language] for label in permit.optional_documentation)
+        yield texts("decision.document_optional", items=labels)
 
 
 def advance_notice(content: AdvanceNoticeContent, texts: BoundTexts) -> list[Block]:
@@ -286,41 +297,6 @@ def closing(content: ClosingContent, texts: BoundTexts) -> list[Block]:
         paragraph(texts("closing.next")),
         note(texts("closing.nature")),
     ]
-
-
-def completion(content: CompletionContent, texts: BoundTexts) -> list[Block]:
-    """Build a completion letter's body. It attributes the work to the firm's own report, and
-    confirms only the utility's review of the documentation.
-    """
-    summary, language = content.summary, texts.language
-    completed_on = show_date(summary.completed_on, language)
-    body = [
-        key_line(texts("completion.closed", day=show_date(summary.closed_at, language))),
-        paragraph(texts("completion.reported", firm=content.firm.name, day=completed_on)),
-    ]
-    if not summary.closed_by:
-        body.append(paragraph(texts("completion.automatic")))
-    body += _answers(texts("completion.work_heading"), content.answers, texts)
-    if summary.items:
-        rows = [
-            (
-                each.label.get(language) or each.label["nb"],
-                texts(f"completion.review.{each.review}"),
-            )
-            for each in summary.items
-        ]
-        body.append(heading(texts("completion.items_heading")))
-        body.append(table((texts("completion.item"), texts("completion.result")), rows))
-    if summary.inspection_failed:
-        body.append(note(texts("completion.inspection_failed")))
-    if summary.duties:
-        body.append(heading(texts("completion.duties_heading")))
-        body.append(paragraph(texts("completion.duties_of", firm=content.firm.name)))
-    for duty in summary.duties:
-        label = duty.label.get(language) or duty.label["nb"]
-        day = show_date(last_day(duty.due_at), language)
-        body.append(paragraph(texts("completion.duty", duty=label, day=day)))
-    return [*body, note(texts("completion.nature"))]
 
 
 def firm_decision(content: FirmDecisionContent, texts: BoundTexts) -> list[Block]:

@@ -79,6 +79,7 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
         "place": "; ".join(event.properties) or event.place,
         "firm": event.firm.model_copy(update={"name": event.applicant.name}),
         "addressee": event.addressee,
+        "own_reference": event.own_reference,
         "attention": event.contact.name if event.contact else "",
         "handled_by": event.caseworker.name if event.caseworker else "",
         "contact": contact,
@@ -212,7 +213,13 @@ def _completion(
     if not event.summary.closed_by:  # a caseworker named by routing has not seen the notice
         facts["handled_by"] = ""
     return CompletionContent(
-        **facts, client=event.client, summary=event.summary, answers=event.answers, replaces=True
+        **facts,
+        client=event.client,
+        summary=event.summary,
+        answers=event.answers,
+        deviations=event.deviations,
+        remark=event.remark,
+        replaces=True,
     )
 
 

@@ -14,6 +14,7 @@ from services.cases.contract.types.enums import Outcome, Severity, Texts
 from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import ClientView, FirmRef, ZoneView
 from services.chassis.i18n import Language
+from services.chassis.messages.as_built import SurveyDeviation
 from services.documents.contract.types import FirmDecision, LetterKind
 
 
@@ -34,6 +35,7 @@ class LetterContent(BaseModel):
     firm: FirmRef
     attention: str = ""
     """The name of the firm's contact person."""
+    own_reference: str = ""
     handled_by: str = ""
     """The caseworker's name."""
     signed_by: str = ""
@@ -211,6 +213,8 @@ class CompletionContent(LetterContent):
 
     summary: CompletionSummary
     answers: list[tuple[Texts, Texts]] = []
+    deviations: list[SurveyDeviation] = []
+    remark: str = ""
 
     @property
     def signature(self) -> str:

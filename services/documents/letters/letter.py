@@ -11,7 +11,7 @@ from services.chassis.clock import OSLO
 from services.chassis.i18n import BoundTexts, Catalogue, Language, show_date
 from services.chassis.norway import format_orgnr, postal_lines, show_phone
 from services.documents.contract.types import LetterKind
-from services.documents.letters import bodies
+from services.documents.letters import bodies, completion_body
 from services.documents.letters.bodies import Block
 from services.documents.letters.content import (
     AppealContent,
@@ -34,7 +34,7 @@ BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
     "advance_notice": bodies.advance_notice,
     "repair_order": bodies.repair_order,
     "closing": bodies.closing,
-    "completion": bodies.completion,
+    "completion": completion_body.completion,
     "firm_decision": bodies.firm_decision,
 }
 
@@ -174,8 +174,10 @@ def _format(show: Callable[[str], str], number: str) -> str:
 
 
 def _references(content: LetterContent, texts: BoundTexts) -> list[list[str]]:
+    is_to_others = _recipient(content, texts) != _firm(content, texts)
     rows = {
         "number": content.number,
+        "firms_reference" if is_to_others else "reference": content.own_reference,
         "date": show_date(content.dated, texts.language),
         "type": content.type_title.get(texts.language, ""),
         "client": _client(content, texts),

@@ -36,8 +36,10 @@ decision:
       answers: &answers
         - [{nb: Ledninger, nn: Leidningar, en: Pipes}, {nb: "Vann, 32 mm, PE", nn: "Vatn, 32 mm, PE", en: "Water, 32 mm, PE"}]
       documentation: [{nb: Innmåling, nn: Innmåling, en: Survey}]
+      optional_documentation: [{nb: Trykkprøving, nn: Trykkprøving, en: Pressure test}]
       start_by: 2029-03-12T23:00:00Z
-  - {outcome: approved_with_conditions, conditions: [*written], client: {kind: person, name: Kari Kunde}}
+  - {outcome: approved_with_conditions, conditions: [*written], client: {kind: person, name: Kari Kunde},
+     permit: {answers: [], documentation: [], conditions_to_document: 1, start_by: null}}
   - {outcome: refused, appeal_body: {nb: Klagenemnda, nn: Klagenemnda, en: The appeals board}}
   - {outcome: dismissed}
   - {outcome: approved, corrected: *written, decided_at: *earlier, appeal_anew: false}
@@ -56,6 +58,7 @@ repair_order:
   - {due_on: 2026-04-30, legal_basis: *written}
 completion:
   - answers: *answers
+    remark: ""
     summary: &summary
       completed_on: 2026-03-11
       closed_at: *today
@@ -64,6 +67,8 @@ completion:
       inspection_failed: false
       duties: *duties
   - summary: {<<: *summary, closed_by: "", inspection_failed: true}
+    answers: *answers
+    deviations: [{aspect: dimension, service: water, permitted: [32], surveyed: [40]}]
 firm_decision:
   - {decision: approved}
   - {decision: rejected}

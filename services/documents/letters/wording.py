@@ -25,6 +25,7 @@ FIXED = (
     "deficiency.code",
     "decision.corrected_title",
     "appeal.recipient",
+    "completion.deviation",
     "completion.item",
     "completion.result",
     "completion.review",

@@ -65,8 +65,10 @@ def _when(instant: datetime | None, language: Language) -> str:
 
 def _period(starts_at: datetime | None, ends_at: datetime | None, language: Language) -> str:
     """Format a period, giving the date only once if it starts and ends on the same day."""
-    if starts_at is None or ends_at is None:
+    if starts_at is None:
         return ""
+    if ends_at is None:
+        return word("public_notice.open_ended", language, starts=_when(starts_at, language))
     if starts_at.astimezone(OSLO).date() != ends_at.astimezone(OSLO).date():
         starts, ends = _when(starts_at, language), _when(ends_at, language)
         return word("public_notice.more_days", language, starts=starts, ends=ends)

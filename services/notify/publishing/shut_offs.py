@@ -2,14 +2,16 @@
 
 An accepted order creates a draft, which staff review and publish. After that, changes of the order
 are published automatically. They change only the kind and the times: the area and the note remain
-as staff approved them, and no text from the firm is used.
+as staff approved them, and no text from the firm is used. No time is estimated: without a confirmed
+turn-on, or an end that staff typed, the notice says that the end is unknown.
 """
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from services.cases.contract.events.orders import OrderEvent, Outage
+from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.notify.contract.types.public_notices import PublicNoticeKind
@@ -25,8 +27,7 @@ FOLLOWED = frozenset(
     {"planned_closure", "acute_closure", "changed_time", "closure_cancelled", "water_back"}
 )
 """The kinds that an order may update. Staff can turn a draft into another, such as boil-water."""
-DEFAULT_DURATION = timedelta(hours=4)
-"""The assumed length of a shut-off that has no turn-on order."""
+_PLANNED = ("planned_closure", "changed_time")
 AUTHOR = "Entreprenørportalen"
 Times = tuple[datetime | None, datetime | None]
 
@@ -70,7 +71,7 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
         if outage.phase in SCHEDULED and (was not in SCHEDULED or is_moved):
             _draft(work, order, outage, area)
     elif is_public:
-        _follow_up(work, order, notice, applied)
+        _follow_up(work, order, notice, applied, was)
     else:
         _update_draft(work, order, notice, applied)
 
@@ -97,25 +98,34 @@ def _update_draft(work: Work, order: ShutOff, draft: PublicNotice, applied: Time
         work.record("public_notice_discarded", chain=chain_of(draft), facts={"kind": draft.kind})
 
 
-def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times) -> None:
+def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times, was: str) -> None:
     """Publish what has changed. A time that the firm has only requested is not announced."""
-    published = store.published_of(work.session, order.utility, latest.matter, work.now)
-    ongoing = next((each for each, _ in published if not RULES[each.kind].ends_matter), latest)
+    published = [
+        x for x, _ in store.published_of(work.session, order.utility, latest.matter, work.now)
+    ]
+    ongoing = next((each for each in published if not RULES[each.kind].ends_matter), latest)
     kind: PublicNoticeKind
     times: Times = (None, None)
-    if order.phase == "requested":
-        return
-    if order.phase in SCHEDULED:
-        times = _times(work, order, ongoing, applied)
-        kind = "changed_time" if _first_kind(order) == "planned_closure" else "acute_closure"
-        is_now_off = kind == "acute_closure" and latest.kind != kind
-        is_same = latest is ongoing and times == (latest.starts_at, latest.ends_at)
-        # A crew that reports its work after the announced end has usually turned the water on.
-        end = times[1] or ongoing.ends_at
-        if (is_same and not is_now_off) or (end and end <= work.now):
-            return
-    else:
+    is_undone = was == "off" and order.phase in {"requested", "confirmed"}
+    is_postponed = order.phase == "postponed" or (
+        is_undone and _first_kind(order) != "planned_closure"
+    )
+    if is_postponed or order.phase not in {*SCHEDULED, "requested"}:
         kind = "water_back" if order.phase == "restored" else "closure_cancelled"
+    elif order.phase == "requested":
+        return
+    else:
+        times = _times(work, order, ongoing, applied)
+        planned = next((each for each in published if each.kind in _PLANNED), None)
+        if is_undone and planned and _same_day(planned.starts_at, order.starts_at):
+            times = planned.starts_at, times[1]  # staff may have published another hour
+        kind = "changed_time" if _first_kind(order) == "planned_closure" else "acute_closure"
+        is_same = latest is ongoing and times == (latest.starts_at, latest.ends_at)
+        is_same = is_same and (kind == "acute_closure") == (latest.kind == "acute_closure")
+        # A crew that reports its work after the announced end has usually turned the water on.
+        end = times[1] or (ongoing.ends_at if kind == "acute_closure" else None)
+        if is_same or (end and end <= work.now and was != "restored"):
+            return
     notice = _new_notice(work, order, new_id(), latest.area)
     notice.follows, notice.shapes, notice.incident = (
         latest.notice_id,
@@ -123,7 +133,7 @@ def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times)
         latest.incident,
     )
     notice.note = {} if RULES[kind].ends_matter else ongoing.note
-    _write(work, notice, kind, times, postponed=order.phase == "postponed")
+    _write(work, notice, kind, times, postponed=is_postponed)
     if notice.lead != latest.lead:
         work.session.add(notice)
         release(work, notice, latest, to_firms=order.to_firms)
@@ -137,17 +147,20 @@ def _first_kind(order: ShutOff) -> PublicNoticeKind:
 def _times(work: Work, order: ShutOff, notice: PublicNotice, applied: Times) -> Times:
     """Return the times that the order has changed, and the notice's own for the others.
 
-    Without a new end from a turn-on order, a shut-off that is moved retains its length.
+    The notice's end does not follow a shut-off to another day.
     """
     has_moved = order.starts_at != applied[0]
     start = (order.starts_at if has_moved else notice.starts_at) or work.now
     end = order.ends_at if order.ends_at != applied[1] and order.ends_at else notice.ends_at
     if _first_kind(order) == "acute_closure":
         return start, end if end and end > max(start, work.now) else None
-    if end is None or end <= start or (has_moved and order.ends_at is None):
-        known = notice.starts_at and notice.ends_at and notice.ends_at - notice.starts_at
-        end = start + (known or DEFAULT_DURATION)
-    return start, end
+    if has_moved and not (_same_day(start, end) or _same_day(start, notice.starts_at)):
+        end = None
+    return start, next((each for each in (end, order.ends_at) if each and each > start), None)
+
+
+def _same_day(one: datetime | None, other: datetime | None) -> bool:
+    return bool(one and other and one.astimezone(OSLO).date() == other.astimezone(OSLO).date())
 
 
 def _new_notice(work: Work, order: ShutOff, notice_id: str, area: str) -> PublicNotice:

@@ -1,5 +1,5 @@
 code: PALEGG
-version: 6
+version: 7
 order: 43
 class: notice
 topic: work
@@ -7,7 +7,7 @@ lifecycle: notice
 title:
   nb: Utført arbeid etter pålegg
   nn: Utført arbeid etter pålegg
-  en: Work done after an order
+  en: Work done after a repair order
 summary:
   nb: Melding om at en lekkasje er utbedret, avløpet separert eller et annet pålegg fulgt.
   nn: Melding om at ein lekkasje er utbetra, avløpet separert eller eit anna pålegg følgt.

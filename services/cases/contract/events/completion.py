@@ -10,6 +10,7 @@ from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import ClientView, PersonRef
 from services.chassis.messages import Message
+from services.chassis.messages.as_built import SurveyDeviation
 
 
 class DutyDue(Message):
@@ -135,8 +136,13 @@ class CompletionSummary(Message):
 class CompletionLetterOrdered(CaseEvent):
     """A case that closed with its work completed is due a letter for the customer."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"client", "summary", "answers"})
+    unaudited: ClassVar[frozenset[str]] = frozenset(
+        {"client", "summary", "answers", "deviations", "remark"}
+    )
     client: ClientView | None
     summary: CompletionSummary
     answers: list[tuple[Texts, Texts]] = []
     """The label and value of each technical answer."""
+    deviations: list[SurveyDeviation] = []
+    remark: str = ""
+    """What the firm reported as built otherwise than approved."""

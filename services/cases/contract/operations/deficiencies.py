@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, ClassVar
+from typing import Annotated, Any, ClassVar
 
 from pydantic import Field
 
@@ -97,6 +97,12 @@ class SupplementCase(ApplicantRequest, FirmMove):
 
     action = "supplement"
     answers: list[Answer] = Field(default=[], max_length=30)
+    values: dict[str, Any] = Field(default={}, max_length=50)
+    """Changes of other fields than the letter asked about, by name. They need `answers`.
+
+    Files, answers from the map, the case referred to and the firm's reference are excluded. A
+    field that a change makes required must be included. Raises InvalidForm.
+    """
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     """Text that the firm sends on its own initiative."""
     document_ids: list[str] = Field(default=[], max_length=20)

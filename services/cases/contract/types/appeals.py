@@ -6,7 +6,7 @@ from datetime import datetime
 
 from pydantic import Field
 
-from services.cases.contract.types.enums import AppealState, Status, Texts
+from services.cases.contract.types.enums import AppealState, AppealStep, Status, Texts
 from services.cases.contract.types.parties import PersonRef
 from services.cases.contract.types.registration import Appellant
 from services.chassis.messages import Message
@@ -38,6 +38,8 @@ class AppealView(Message):
     """
     sent_on_at: datetime | None = None
     settled_at: datetime | None = None
+    outcome: AppealStep | None = Field(default=None, exclude_if=lambda step: step is None)
+    """The step that settled it. Unknown for an appeal that an earlier release settled."""
     case_id: str | None = None
     """Id of the appeal's own case, if it was submitted as a separate case."""
     case_number: str | None = None

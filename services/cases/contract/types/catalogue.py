@@ -72,6 +72,12 @@ class FieldView(Message):
     If the field is `required`, every property needs coordinates.
     """
 
+    @property
+    def is_correctable(self) -> bool:
+        """Whether the answer to a deficiency letter may change it without being asked to."""
+        is_own = self.name == "own_reference"  # it has an action of its own, for the applicant only
+        return not (self.type in ("attachment", "case") or self.touches or is_own)
+
 
 RULE_FIELD_TYPES = {
     "order": {"number", "date"},

@@ -71,6 +71,9 @@ class PermitSummary(Message):
     """The label and value of each technical answer."""
     documentation: list[Texts]
     """The required final documentation."""
+    optional_documentation: list[Texts] = []
+    conditions_to_document: int = 0
+    """How many of the conditions, from the first, the firm must document."""
     start_by: datetime | None
 
 

@@ -89,7 +89,7 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
     ensure_conditions_fit(proposed.outcome, conditions)
     return case.event(
         DecisionRecorded,
-        **_terms(case, proposed.outcome),
+        **_terms(case, proposed),
         outcome=proposed.outcome,
         conditions=conditions,
         text=proposed.text,
@@ -154,7 +154,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
         row.lapses_at = _lapses_at(case)
     case.emit(
         DecisionRecorded,
-        **_terms(case, outcome),
+        **_terms(case, decision),
         outcome=outcome,
         conditions=decision.all_conditions,
         text=decision.text,
@@ -174,11 +174,11 @@ def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
     return work.rehearse(lambda: decide_case(move, work), DecisionRecorded)
 
 
-def _terms(case: LockedCase, outcome: str) -> dict[str, Any]:
+def _terms(case: LockedCase, decision: DecisionView | ProposeDecision) -> dict[str, Any]:
     """Return the event fields common to all decisions: summary, date, appeal terms and client."""
     terms, now = case.type.definition, case.work.now
     return {
-        **letter_summary.of_decision(case, outcome, _lapses_at(case)),
+        **letter_summary.of_decision(case, decision, _lapses_at(case)),
         "decided_at": now,
         "appeal_until": appeal_until(now, terms.appeal_weeks),
         "appeal_weeks": terms.appeal_weeks,

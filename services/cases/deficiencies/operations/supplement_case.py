@@ -13,6 +13,7 @@ from services.cases.contract.events.deficiencies import SupplementSent
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer
+from services.cases.deficiencies import other_changes
 from services.cases.domain.submissions import with_files
 from services.cases.model import LetterItem
 from services.cases.store import clocks, documents, letters, submissions
@@ -32,16 +33,20 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     scans = request.registered.document_ids if request.registered else []
     if not (request.answers or request.text or request.document_ids or scans):
         raise EmptyAnswer(errors=[FieldError(field="text", code="required")])
+    if request.values and not request.answers:
+        raise EmptyAnswer(errors=[FieldError(field="answers", code="required")])
+    before = case.row.form
     files = [*(each for answer in request.answers for each in answer.document_ids)]
     files = list(dict.fromkeys([*files, *request.document_ids, *scans]))
     documents.mark_submitted(work, request.case_id, files)
-    letter, answered, replaced, outcome = _answer_letter(case, request.answers)
+    letter, answered, replaced, outcome = _answer_letter(case, request)
     facts: dict[str, Any] = {
         "letter": letter,
         "answers": len(request.answers),
         "documents": len(files),
         "document_ids": files,
         **({"text": request.text} if request.text else {}),
+        **({"other_changes": len(request.values)} if request.values else {}),
     }
     case.apply("supplement", outcome=outcome, facts=facts)
     if outcome == "complete":
@@ -57,6 +62,8 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         beside=[each for each in files if each not in in_form],
     )
     record = records.of_supplement(sent, case.type, answered, files)
+    changed = other_changes.rows(case, before, request.values)
+    record = record.model_copy(update={"rows": [*record.rows, *changed]})
     if request.registered:
         record = record.model_copy(update={"received_on": request.registered.received_on})
     case.emit(
@@ -71,13 +78,14 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
 
 
 def _answer_letter(
-    case: LockedCase, answers: Sequence[Answer]
+    case: LockedCase, request: SupplementCase
 ) -> tuple[int, list[LetterItem], dict[str, str], str]:
     """Apply the firm's answers to the open deficiency letter.
 
     Returns the letter's number, the answered items, the replaced files and the transition outcome.
     Without answers, the number is 0 and the outcome is `free` (an unsolicited supplement).
     """
+    answers = request.answers
     if not answers:
         return 0, [], {}, "free"
     letter = letters.find_open(case.work.session, case.row.id)
@@ -105,6 +113,7 @@ def _answer_letter(
         if answer.document_ids:
             gone = before - case.type.attachments(form).keys()
             replaced |= dict.fromkeys(gone, answer.document_ids[0])
+    form = other_changes.apply(case.type, form, request.values)
     on_behalf.follow_client(case, form)
     case.set_form(case.type.visible(form))
     answered = [item for item in items if item.id in {answer.item_id for answer in answers}]

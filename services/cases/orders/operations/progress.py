@@ -125,7 +125,8 @@ def start_order(request: StartOrder, work: Work) -> OrderView:
 def complete_order(request: CompleteOrder, work: Work) -> OrderView:
     """Mark an order as done, or an inspection as passed; the firm sees the crew's remark.
 
-    The firm is also warned if the water is off with no turn-on order.
+    The firm is also warned if the water is off with no turn-on order. A turn-on cannot be done
+    while its shut-off is not.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing, and with `check_time` InvalidRequest before
     the order's window, unless confirmed with `sure`.

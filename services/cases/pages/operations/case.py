@@ -37,6 +37,7 @@ def load_case_page(request: LoadCasePage, work: Work) -> CasePageContent:
     latest = ListMessages(case_id=case_id, limit=MAX_MESSAGES)
     items = (item for letter in case.deficiencies for item in letter.items)
     is_changed = any(item.target and item.answered_at for item in items)
+    is_changed = is_changed or any(step.facts.get("other_changes") for step in timeline)
     news_at = row.firm_news_at if work.actor.audience == "contractor" else row.utility_news_at
     return CasePageContent(
         case=case,

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Annotated
+from zoneinfo import ZoneInfo
 
 from pydantic import AfterValidator, Field, TypeAdapter
 
 from services.chassis.messages import Email, Message, OneLine, StoredEmail
-from services.chassis.norway import NoNationalId, Orgnr, Phone
+from services.chassis.norway import NoNationalId, Orgnr, Phone, add_working_days
 from services.identity.contract.types.enums import FirmName, FirmRole, FirmStatus, Language
 from services.identity.contract.types.registry import RegistryAnswer, SimilarFirm
 from services.identity.contract.types.trades import Profession
@@ -70,6 +71,16 @@ class FirmHits(Message):
     items: list[FirmHit]
 
 
+APPROVAL_WORKING_DAYS = 5
+
+
+def approval_expected_on(registered_at: datetime) -> date:
+    """Return the day by which a firm can expect an answer to its registration."""
+    return add_working_days(
+        registered_at.astimezone(ZoneInfo("Europe/Oslo")).date(), APPROVAL_WORKING_DAYS
+    )
+
+
 class FirmRow(Message):
     """A firm in the registrar's queue."""
 
@@ -87,6 +98,12 @@ class FirmRow(Message):
     """A name change awaiting the registrar's approval; `name` applies until then."""
     wanted_trades: list[Profession] = []
     """The full list of professions awaiting the registrar's approval, if a change is pending."""
+
+    @property
+    def expected_on(self) -> date | None:
+        """The day by which a waiting firm can expect an answer."""
+        since = self.waiting_since if self.status == "waiting" else None
+        return approval_expected_on(since) if since else None
 
 
 class FirmPage(Message):

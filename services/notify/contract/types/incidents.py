@@ -130,6 +130,20 @@ class Incidents(Message):
     items: list[IncidentRow]
 
 
+class PlaceLeftOff(Message):
+    """A place where the water was off when its incident was closed."""
+
+    reference: str
+    place: str
+    closed_at: datetime
+
+
+class PlacesLeftOff(Message):
+    """Up to 200 places without water, the most recently closed first."""
+
+    items: list[PlaceLeftOff]
+
+
 class IncidentFacts(Message):
     """The duty centre's findings on an incident, and the crew or firm that it sent."""
 

@@ -59,7 +59,7 @@ class NoticeDesk(Message):
     order_id: str | None = None
     """The shut-off order that the notice follows."""
     subscribers: int | None = None
-    """How many subscribers a draft would be sent to; only set when one draft is requested."""
+    """How many subscribers are in the area; only set for one draft, and for an order's notice."""
 
 
 class PublicNoticeView(Message):

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from sqlalchemy import case, func, select
+from sqlalchemy.dialects.postgresql import distinct_on
 from sqlalchemy.orm import Session
 
-from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.store.incidents import IS_BATCHED, OPEN
 
 MAX_LISTED = 200
@@ -47,3 +48,23 @@ def count_unresolved(session: Session, utility: str) -> dict[str, int]:
         Incident.part_of.is_(None),
     )
     return {row[0]: row[1] for row in session.execute(counted.group_by(Incident.source))}
+
+
+def with_water_left_off(session: Session, utility: str) -> Sequence[Incident]:
+    """Return the closed incidents whose latest water step, also of a merged one, is a shut-off."""
+    whole = func.coalesce(Incident.part_of, Incident.reference)
+    latest = (
+        select(whole.label("reference"), IncidentEntry.kind)
+        .join(IncidentEntry, IncidentEntry.reference == Incident.reference)
+        .where(Incident.utility == utility, IncidentEntry.kind.in_(["shut_off", "turn_on"]))
+        .ext(distinct_on(whole))
+        .order_by(whole, IncidentEntry.at.desc(), IncidentEntry.id.desc())
+        .subquery()
+    )
+    return session.scalars(
+        select(Incident)
+        .join(latest, latest.c.reference == Incident.reference)
+        .where(latest.c.kind == "shut_off", Incident.state == "resolved")
+        .order_by(Incident.resolved_at.desc())
+        .limit(MAX_LISTED)
+    ).all()

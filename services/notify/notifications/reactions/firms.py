@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from services.chassis.db.work import Work
+from services.chassis.i18n import show_date
 from services.chassis.norway import format_orgnr
 from services.identity.contract.events.firms import (
     FirmApproved,
@@ -18,6 +19,7 @@ from services.identity.contract.events.firms import (
     FirmSuspended,
     SuspensionLifted,
 )
+from services.identity.contract.types.firms import approval_expected_on
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import active_person, queue_message
 from services.notify.delivery.store import preferences
@@ -33,7 +35,8 @@ _Judged = FirmRegistered | FirmApproved | FirmRejected | FirmSuspended | Suspens
 def on_firm_registered(event: FirmRegistered, work: Work) -> None:
     """Store the firm as waiting for approval, confirm its registration, and notify the staff."""
     _store(work, event, "waiting")
-    _notify(work, event, "firm_registered")
+    day = show_date(approval_expected_on(work.now), event.language)
+    _notify(work, event, "firm_registered", day=day)
     registrars = preferences.wanting_new_work(work.session, work.actor.utility, "firm_registrar")
     values = {"firm": event.name, "link": links.operator("/foretak")}
     queue_message(work, "firm_waiting", registrars, lambda _: values)

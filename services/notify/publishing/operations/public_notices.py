@@ -78,7 +78,9 @@ def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
     order = store.shut_off(session, utility, request.order_id)
     notice_id = store.current_id(session, order.matter) if order else None
     found = store.get(session, utility, notice_id, work.now) if notice_id else None
-    return PublicNotices(items=[_view(*found, work.actor)] if found else [])
+    if found is None:
+        return PublicNotices(items=[])
+    return PublicNotices(items=[_view(*found, work.actor, (), alerts.count(work, found[0]))])
 
 
 def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeView:
@@ -95,7 +97,9 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     before = _published(work, draft.follows).kind if draft.follows else None
     if not fits(request.kind, before, correction=draft.correction):
         raise PublicNoticeMisplaced
-    starts_at, ends_at = times(request.kind, request.starts_at, request.ends_at, work.now)
+    starts_at, ends_at = times(
+        request.kind, request.starts_at, request.ends_at, work.now, of_order=bool(draft.order_id)
+    )
     words = words_for(work, request.kind, request.area, starts_at, ends_at)
     draft.kind, draft.area, draft.starts_at, draft.ends_at = (
         request.kind,
@@ -128,7 +132,7 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
         raise PublicNoticeOvertaken
     if RULES[draft.kind].two_persons and draft.writer_id == work.actor.user_id:
         raise SecondPersonNeeded
-    times(draft.kind, draft.starts_at, draft.ends_at, work.now)
+    times(draft.kind, draft.starts_at, draft.ends_at, work.now, of_order=bool(draft.order_id))
     if words_for(work, draft.kind, draft.area, draft.starts_at, draft.ends_at).lead != draft.lead:
         raise PublicNoticeOvertaken
     before = _published(work, draft.follows) if draft.follows else None

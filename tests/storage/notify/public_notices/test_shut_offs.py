@@ -60,7 +60,7 @@ def edit(driver: Driver, **own: Any) -> PublicNoticeView:
 
 def test_accepted_order_drafts_a_notice_that_only_staff_see(drafted: Driver) -> None:
     (draft,) = notices(drafted)
-    assert (draft.starts_at, draft.ends_at) == (at(6, 8), at(6, 12))
+    assert (draft.starts_at, draft.ends_at) == (at(6, 8), None)
     assert draft.title["nb"] == "Vannet blir stengt: Storgata"
     assert set(draft.lead) == {"nb", "nn", "en"}
     assert shown(drafted) == texts(drafted) == []
@@ -85,14 +85,14 @@ def test_urgent_order_without_time_or_position_drafts_an_acute_notice(known: Dri
 def test_move_retains_what_staff_wrote(drafted: Driver) -> None:
     note = {"nb": "Vanntank ved skolen."}
     previewed = edit(drafted, area="Storgata og Torget", note=note, ends_at=at(6, 15))
-    drafted.consume(changed(11, starts_at=at(7, 8)))
+    drafted.consume(changed(11, starts_at=at(6, 9)))
     assert drafted.refused(release(previewed), SONJA) == "PublicNoticeOvertaken"
     first = publish(drafted, notices(drafted)[0], SONJA)
-    assert (first.starts_at, first.ends_at) == (at(7, 8), at(7, 15))
+    assert (first.starts_at, first.ends_at) == (at(6, 9), at(6, 15))
     texts(drafted)
     drafted.consume(changed(12, starts_at=at(10, 10)))
     (moved,) = notices(drafted)
-    assert (moved.kind, moved.starts_at, moved.ends_at) == ("changed_time", at(10, 10), at(10, 17))
+    assert (moved.kind, moved.starts_at, moved.ends_at) == ("changed_time", at(10, 10), None)
     assert (moved.area, moved.note, moved.shapes) == (first.area, note, first.shapes)
     (text,) = texts(drafted)
     assert "mandag 10. mars" in text
@@ -167,9 +167,19 @@ def test_water_is_back_only_when_the_turn_on_is_done(announced: Driver) -> None:
 
 
 def test_shut_off_reported_after_the_announced_end_is_not_announced(announced: Driver) -> None:
+    announced.consume(changed(11, ends_at=at(6, 12), end_confirmed=True))
+    texts(announced)
     set_time(announced, at(6, 15))
-    announced.consume(changed(11, "off", starts_at=at(6, 15)))
+    announced.consume(changed(12, "off", starts_at=at(6, 15)))
     assert texts(announced) == []
+
+
+def test_undoing_an_early_shut_off_restores_the_times_that_staff_published(drafted: Driver) -> None:
+    publish(drafted, edit(drafted, starts_at=at(6, 7), ends_at=at(6, 15)), SONJA)
+    drafted.consume(changed(11, "off", starts_at=at(3, 12)))
+    drafted.consume(changed(12))
+    (notice,) = notices(drafted)
+    assert (notice.kind, notice.starts_at, notice.ends_at) == ("changed_time", at(6, 7), at(6, 15))
 
 
 @pytest.mark.parametrize("arrival", list(permutations(range(3))))
@@ -185,7 +195,7 @@ def test_latest_revision_wins_in_any_order(announced: Driver, arrival: tuple[int
     assert (notice.kind, notice.starts_at, notice.ends_at) == (
         "changed_time",
         at(10, 8),
-        at(10, 12),
+        None,
     )
     (text,) = texts(announced)
     assert "mandag 10. mars" in text
@@ -206,7 +216,7 @@ def test_draft_has_only_an_end_that_the_zone_has_accepted(drafted: Driver) -> No
     ):
         drafted.consume(event)
         ends.append(notices(drafted)[0].ends_at)
-    assert ends == [at(6, 12), at(7, 14), at(6, 12)]
+    assert ends == [None, at(7, 14), None]
 
 
 @pytest.mark.parametrize("requested", [None, at(10, 14)])
@@ -214,8 +224,8 @@ def test_moved_notice_drops_the_end_of_a_rejected_turn_on(
     announced: Driver, requested: Any
 ) -> None:
     announced.consume(changed(11, ends_at=at(6, 14), end_confirmed=True))
-    announced.consume(changed(13, starts_at=at(6, 12), ends_at=requested))
-    assert notices(announced)[0].ends_at == at(6, 18)
+    announced.consume(changed(13, starts_at=at(7, 8), ends_at=requested))
+    assert notices(announced)[0].ends_at is None
 
 
 @pytest.mark.parametrize(

@@ -79,3 +79,14 @@ def test_long_words_wrap(word: str) -> None:
         printed = characters(pdf)
         assert max(edge for _, edge in printed) < RIGHT_MARGIN
         assert word in "".join(character for character, _ in printed)
+
+
+@pytest.mark.parametrize("kind", ["closing", "acceptance"])
+def test_no_page_holds_only_the_closing(kind):
+    sheet = written(kind).sheet
+    for lines in range(0, 30, 2):
+        filler = [{"kind": "paragraph", "lines": ["Linje"]}] * lines
+        notes = [each for each in sheet["body"] if each["kind"] == "note"][-1:]
+        body = [*filler, {"kind": "paragraph", "lines": ["Siste avsnitt"]}, *notes]
+        *_, last = pypdfium2.PdfDocument(typeset(sheet | {"body": body}))
+        assert "Siste avsnitt" in last.get_textpage().get_text_range(), lines

@@ -5,6 +5,8 @@ common:
   client: On behalf of
   place: Property
   title: Project
+  reference: "Your ref."
+  firms_reference: "Firm's ref."
   handled_by: Caseworker
   copy: Copy
   orgnr: "Org. no. {orgnr}"
@@ -93,6 +95,8 @@ decision:
   next_heading: What happens now?
   start_by: The work must start by {day}, or the approval lapses.
   documentation: "When the work is complete, you must deliver:"
+  document_conditions: "Evidence of compliance with condition {numbers}"
+  document_optional: "If applicable: {items}"
   fee: The listed fee for the case is NOK {amount}, including any VAT.
 appeal:
   filename: Referral of appeal
@@ -150,6 +154,30 @@ completion:
   nature: This letter confirms only what it states. The firm is responsible for carrying out the work correctly. The letter is not a certificate of completion under the Planning and Building Act.
   work_heading: The work, as described in the form
   duties_of: "{firm} is responsible for following this up."
+  built_heading: What was built
+  survey_differs: "The survey differs from the application. We have closed the case with these deviations:"
+  remark: "{firm} states about the work:"
+  applied_heading: What the application said
+  deviation:
+    column: "Deviation"
+    dimension: "Diameter"
+    material: "Material"
+    route: "Route"
+    connection: "Connection point"
+    water: "water"
+    foul: "foul water"
+    storm: "stormwater"
+    combined: "combined sewer"
+    copper: "copper"
+    ductile_iron: "ductile iron"
+    grey_iron: "grey iron"
+    concrete: "concrete"
+    steel: "steel"
+    other: "another material"
+    surveyed: "Built with {values}."
+    permitted: "The application said {values}."
+    distance: "Up to {metres} m from where the application said."
+    unspecified: "Differs from the application."
 firm_decision:
   filename: "Decision about the firm"
   next: What happens next

@@ -5,6 +5,8 @@ common:
   client: Gjelder for
   place: Eiendom
   title: Prosjekt
+  reference: "Deres ref."
+  firms_reference: "Foretakets ref."
   handled_by: Saksbehandler
   copy: Kopi
   orgnr: "Org.nr. {orgnr}"
@@ -93,6 +95,8 @@ decision:
   next_heading: Hva skjer nå?
   start_by: Arbeidet må starte senest {day}. Ellers faller godkjenningen bort.
   documentation: "Når arbeidet er ferdig, skal dere levere:"
+  document_conditions: "Dokumentasjon på at vilkår {numbers} er fulgt"
+  document_optional: "Hvis det er aktuelt: {items}"
   fee: Gebyret for saken er {amount} kr etter prislisten, medregnet eventuell mva.
 appeal:
   filename: Oversendelse av klage
@@ -150,6 +154,30 @@ completion:
   nature: Brevet bekrefter bare det som står her. Foretaket har ansvaret for at arbeidet er riktig utført. Brevet er ikke en ferdigattest etter plan- og bygningsloven.
   work_heading: Arbeidet, slik det er beskrevet i skjemaet
   duties_of: "{firm} har ansvaret for å følge opp dette."
+  built_heading: Slik ble det bygd
+  survey_differs: "Innmålingen avviker fra søknaden. Vi har avsluttet saken med disse avvikene:"
+  remark: "{firm} opplyser om arbeidet:"
+  applied_heading: Dette sto i søknaden
+  deviation:
+    column: "Avvik"
+    dimension: "Dimensjon"
+    material: "Materiale"
+    route: "Trasé"
+    connection: "Tilknytningspunkt"
+    water: "vann"
+    foul: "spillvann"
+    storm: "overvann"
+    combined: "felles avløp"
+    copper: "kobber"
+    ductile_iron: "duktilt støpejern"
+    grey_iron: "grått støpejern"
+    concrete: "betong"
+    steel: "stål"
+    other: "annet materiale"
+    surveyed: "Bygd med {values}."
+    permitted: "Søknaden oppga {values}."
+    distance: "Inntil {metres} m fra det søknaden oppga."
+    unspecified: "Avviker fra søknaden."
 firm_decision:
   filename: "Vedtak om foretaket"
   next: "Hva nå?"

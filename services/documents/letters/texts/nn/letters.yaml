@@ -5,6 +5,8 @@ common:
   client: Gjeld for
   place: Eigedom
   title: Prosjekt
+  reference: "Dykkar ref."
+  firms_reference: "Føretakets ref."
   handled_by: Saksbehandlar
   copy: Kopi
   orgnr: "Org.nr. {orgnr}"
@@ -93,6 +95,8 @@ decision:
   next_heading: Kva skjer no?
   start_by: Arbeidet må starte seinast {day}. Elles fell godkjenninga bort.
   documentation: "Når arbeidet er ferdig, skal de levere:"
+  document_conditions: "Dokumentasjon på at vilkår {numbers} er følgt"
+  document_optional: "Om det er aktuelt: {items}"
   fee: Gebyret for saka er {amount} kr etter prislista, medrekna eventuell mva.
 appeal:
   filename: Oversending av klage
@@ -150,6 +154,30 @@ completion:
   nature: Brevet stadfestar berre det som står her. Føretaket har ansvaret for at arbeidet er rett utført. Brevet er ikkje ein ferdigattest etter plan- og bygningslova.
   work_heading: Arbeidet, slik det er skildra i skjemaet
   duties_of: "{firm} har ansvaret for å følgje opp dette."
+  built_heading: Slik vart det bygd
+  survey_differs: "Innmålinga avvik frå søknaden. Vi har avslutta saka med desse avvika:"
+  remark: "{firm} opplyser om arbeidet:"
+  applied_heading: Dette stod i søknaden
+  deviation:
+    column: "Avvik"
+    dimension: "Dimensjon"
+    material: "Materiale"
+    route: "Trasé"
+    connection: "Tilknytingspunkt"
+    water: "vatn"
+    foul: "spillvatn"
+    storm: "overvatn"
+    combined: "felles avløp"
+    copper: "kopar"
+    ductile_iron: "duktilt støypejern"
+    grey_iron: "grått støypejern"
+    concrete: "betong"
+    steel: "stål"
+    other: "anna materiale"
+    surveyed: "Bygd med {values}."
+    permitted: "Søknaden oppgav {values}."
+    distance: "Inntil {metres} m frå det søknaden oppgav."
+    unspecified: "Avvik frå søknaden."
 firm_decision:
   filename: "Vedtak om føretaket"
   next: "Kva no?"

@@ -3,6 +3,6 @@ email:
   body: |
     Hello,
 
-    {firm} (organisation number {orgnr}) has been registered in Entreprenørportalen. {utility} is now checking the details. We will email you when the firm has been approved.
+    {firm} (organisation number {orgnr}) has been registered in Entreprenørportalen. {utility} is now checking the details. We expect to answer by email by {day}.
 
     You do not need to do anything else now.

@@ -1,4 +1,4 @@
 audience: firm
 urgency: ordinary
 channels: [email]
-values: [firm, orgnr]
+values: [firm, orgnr, day]

@@ -3,6 +3,6 @@ email:
   body: |
     Hei!
 
-    {firm} (organisasjonsnummer {orgnr}) er registrert i Entreprenørportalen. {utility} kontrollerer nå opplysningene. Dere får en e-post når foretaket er godkjent.
+    {firm} (organisasjonsnummer {orgnr}) er registrert i Entreprenørportalen. {utility} kontrollerer nå opplysningene. Vi regner med å svare innen {day}, på e-post.
 
     Dere trenger ikke gjøre noe mer nå.

@@ -3,6 +3,6 @@ email:
   body: |
     Hei!
 
-    {firm} (organisasjonsnummer {orgnr}) er registrert i Entreprenørportalen. {utility} kontrollerer no opplysningane. De får ein e-post når føretaket er godkjent.
+    {firm} (organisasjonsnummer {orgnr}) er registrert i Entreprenørportalen. {utility} kontrollerer no opplysningane. Vi reknar med å svare innan {day}, på e-post.
 
     De treng ikkje gjere noko meir no.

@@ -1,6 +1,7 @@
 public_notice:
   same_day: "on {day} from {starts} to {ends}"
   more_days: "from {starts} to {ends}"
+  open_ended: "from {starts}. We do not know yet when it will be back"
   expected: "We expect the water to be back on {ends}."
   open: "We do not know yet when the water will be back."
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."

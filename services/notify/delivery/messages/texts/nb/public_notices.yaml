@@ -1,6 +1,7 @@
 public_notice:
   same_day: "{day} fra kl. {starts} til kl. {ends}"
   more_days: "fra {starts} til {ends}"
+  open_ended: "fra {starts}. Vi vet ennå ikke når det er tilbake"
   expected: "Vi regner med at vannet er tilbake {ends}."
   open: "Vi vet ennå ikke når vannet er tilbake."
   still_boil: "Kokevarselet gjelder fortsatt: {areas}. Kok det du skal bruke til mat og drikke der."

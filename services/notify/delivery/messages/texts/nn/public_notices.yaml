@@ -1,6 +1,7 @@
 public_notice:
   same_day: "{day} frå kl. {starts} til kl. {ends}"
   more_days: "frå {starts} til {ends}"
+  open_ended: "frå {starts}. Vi veit enno ikkje når det er tilbake"
   expected: "Vi reknar med at vatnet er tilbake {ends}."
   open: "Vi veit enno ikkje når vatnet er tilbake."
   still_boil: "Kokevarselet gjeld framleis: {areas}. Kok det du skal bruke til mat og drikke der."

@@ -5,6 +5,7 @@ Entries of all features are ordered by `position`.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from fnmatch import fnmatchcase
 from functools import cache
 from typing import Literal
@@ -15,7 +16,7 @@ from gateway.platform.resources import GATEWAY
 from gateway.settings import Portal
 from services.chassis.messages import Message
 from services.chassis.messages.modules import Module
-from services.identity.contract.types.enums import StaffRole
+from services.identity.contract.types.enums import FirmRole, StaffRole
 
 AdministrationGroup = Literal["casework", "content", "access", "fees", "integrations", "portal"]
 Slot = Literal[
@@ -99,6 +100,8 @@ class Manifest(Message):
     chapters: list[ChapterEntry] = []
     help: dict[Portal, dict[str, str]] = {}
     """The section that explains each route, as `slug#fragment` of the bokmål heading."""
+    permissions: dict[str, list[StaffRole | FirmRole]] = {}
+    """The roles for which templates show a control, as `may.<name>`. Routes check access anew."""
 
 
 @cache
@@ -113,6 +116,13 @@ def parts_in(slot: Slot) -> list[str]:
     """Return the templates that the features have put in a slot."""
     parts = [part for each in manifests() for part in each.case_page if part.slot == slot]
     return [part.template for part in sorted(parts, key=lambda part: part.position)]
+
+
+@cache
+def permissions_of(roles: frozenset[str]) -> Mapping[str, bool]:
+    """Return whether these roles have each permission that a feature declares."""
+    declared = (entry for each in manifests() for entry in each.permissions.items())
+    return {name: not roles.isdisjoint(allowed) for name, allowed in declared}
 
 
 def is_urgent(path: str) -> bool:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Self
 
 from services.cases.contract.types.calendar import CalendarEntry
+from services.cases.contract.types.orders import OrderView
 from services.chassis import clock
 
 WORKING_DAYS = 5
@@ -65,3 +67,18 @@ def by_day(
 def without_cancelled(entries: Iterable[CalendarEntry]) -> list[CalendarEntry]:
     """Leave out rejected and cancelled orders."""
     return [entry for entry in entries if entry.status not in {"rejected", "cancelled"}]
+
+
+def in_pairs(waiting: list[OrderView]) -> list[tuple[OrderView, OrderView | None]]:
+    """Return waiting orders, each shut-off with the turn-on that its confirmation covers."""
+    sent: defaultdict[tuple[str, str], list[OrderView]] = defaultdict(list)
+    for each in waiting:
+        if each.status == "sent" and each.window:
+            sent[each.case.case_id, each.kind].append(each)
+    turn_ons = {
+        offs[0].order_id: ons[0]
+        for (case_id, kind), offs in sent.items()
+        for ons in [sent.get((case_id, "turn_on"), [])]
+        if kind == "shut_off" and len(offs) == len(ons) == 1
+    }
+    return [(x, turn_ons.get(x.order_id)) for x in waiting if x not in turn_ons.values()]

@@ -33,6 +33,8 @@ class ShownField:
     """Error messages inside a repeating field, keyed by row and subfield, such as `0.gnr`."""
     files: list[DocumentView | str] = field(default_factory=list)
     """The attached documents; only the ID for one that the documents service does not list yet."""
+    source: str = ""
+    """The field's name in the case type, if `view` has been renamed for another form."""
 
 
 def read_step(form: PostedForm, step: StepView) -> Values:

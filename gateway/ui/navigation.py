@@ -25,6 +25,8 @@ class Menu:
     more: list[MenuEntry]
     current: MenuEntry | None
     """The entry that the page belongs to."""
+    counted: list[MenuEntry]
+    """The entries that show a count."""
 
 
 def menu_for(actor: Actor, path: str, modules_off: Collection[str] = ()) -> Menu:
@@ -34,7 +36,8 @@ def menu_for(actor: Actor, path: str, modules_off: Collection[str] = ()) -> Menu
     more = [
         entry for entry in served if entry not in bar and actor.has(*entry.daily, *entry.occasional)
     ]
-    return Menu(bar, more, _entry_of(path, [*bar, *more]))
+    counted = [entry for entry in served if actor.has(*entry.counted_for)]
+    return Menu(bar, more, _entry_of(path, [*bar, *more]), counted)
 
 
 def administration_for(actor: Actor) -> list[AdministrationEntry]:

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 from fastapi import Request
 from fastapi.responses import HTMLResponse, RedirectResponse
 
+from gateway.platform.manifests import permissions_of
 from gateway.platform.session import Caller, cookies
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
@@ -107,6 +108,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
     return {
         "caller": caller,
         "actor": caller.actor,
+        "may": permissions_of(frozenset(caller.actor.roles)),
         "signed_in": caller.session is not None,
         "idle_seconds": 0 if caller.session and caller.session.remembered else caller.idle_seconds,
         "introduce": bool(

@@ -87,6 +87,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "access.heading.": "ends with the decision about the documents",
         "access.law.": "ends with whether the requester is a party",
         "access.outcome.": "ends with how much the requester gets",
+        "completion.deviation.": "ends with an aspect, a service or a material of a survey",
         "completion.review.": "ends with what the utility did with a documentation item",
         "common.": "ends with the reference a letter shows",
         "record.fact.": "ends with the name of a record's fact",

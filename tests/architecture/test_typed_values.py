@@ -57,6 +57,7 @@ EXEMPT = {
     "ImportMeters.rows": "cells, which `read_meter` normalises or reports as written",
     "CorrectRegistration.values": "field names; the case type normalises the answers",
     "RegisterCase.values": "field names; the case type normalises the answers",
+    "SupplementCase.values": "field names; the case type normalises the answers",
     "SaveForm.values": "field names; the case type normalises the answers",
     "CompareDraft.values": "field names; the case type normalises the answers",
     "PreviewLetter.facts": "field names",

@@ -243,6 +243,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "action.": frozenset(move.action for move in MOVES if move.by != "system")
     | {"issue_repair_order"},
     "unanswered.outcome.": of_field(ClosingOutcome, "outcome"),
+    "appeals.outcome.": frozenset({"rejected", "upheld", "overturned"}),
     "appeals.state.": frozenset(get_args(AppealState)),
     "waiting_on.": frozenset(get_args(WaitingOn)),
     "waiting_on.short.": frozenset(get_args(WaitingOn)) - {"nobody"},
@@ -349,6 +350,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "modules.name.": frozenset(MODULES),
     "reason.": frozenset(guard.reason for guard in GUARDS.values())
     | {"status", "change_too_late", "work_was_done", "no_time", "no_crew", "nobody_to_tell"}
+    | {"not_shut_off"}
     | {"too_late_to_undo", "followed", "no_inspection", "not_approved", "looked_at"},
     "way.step.": frozenset(STEPS),
     "property_page.event.": frozenset(get_args(PropertyEventKind)),
@@ -369,9 +371,6 @@ CLOSED: dict[str, frozenset[str]] = {
     "role_help.": frozenset({*get_args(FirmRole), *get_args(StaffRole)}),
     "security.method.": frozenset(literal_values(Proof)),
     "security.tag.": frozenset(get_args(SecurityTag)),
-    "start.count.": frozenset(
-        f"{task}.{form}" for task in get_args(FirmTask) for form in ("one", "other")
-    ),
     "start.task.": frozenset(get_args(FirmTask)),
     "status.": frozenset(get_args(Status)),
     "stored_files.kind.": frozenset(get_args(FileFault)),

@@ -56,7 +56,7 @@ def test_start_list_and_search_show_their_first_result_without_scrolling(
     expect(first).to_contain_text("Kari Kundesen, Ordre 4471")
     on_first_screen(first)
 
-    page.get_by_role("link", name="1 spørsmål fra oss").click()
+    page.get_by_role("link", name="Venter på dere (1)").click()
     expect(page.locator("#saksliste li")).to_have_text([re.compile("Svar på spørsmålet")])
     on_first_screen(first)
 

@@ -14,3 +14,6 @@ help:
     /innsyn/{request_id}/dokumenter: innsyn
     /innsyn/{request_id}/endre: innsyn
     /innsyn/{request_id}/svar: innsyn
+permissions:
+  answer_access_requests: [archivist, caseworker, approver]
+  read_access_requests: [archivist, caseworker, approver, auditor]

@@ -43,3 +43,8 @@ help:
     /min-side/personvern: ansatt
     /sporing: sporing
     /ansatte/roller: sporing
+permissions:
+  read_audit_log: [administrator, auditor]
+  manage_staff: [administrator]
+  manage_firm_users: [administrator, firm_registrar]
+  manage_members: [firm_admin, firm_registrar]

@@ -31,3 +31,7 @@ help:
     /oppsett/to-trinn: ansatte#krav-til-innlogging
     /oppsett/ubrukte-kontoer: ansatte#krav-til-innlogging
     /oppsett/vannverket: ta-i-bruk#sett-opp-vannverket
+permissions:
+  edit_contacts: [editor, administrator]
+  set_up_portal: [administrator]
+  edit_zone_contacts: [editor, administrator, zone_operator]

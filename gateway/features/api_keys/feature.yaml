@@ -5,3 +5,5 @@ help:
     /foretak/api-nokler: egne-programmer
   operator:
     /api-nokler: egne-systemer
+permissions:
+  manage_utility_keys: [administrator]

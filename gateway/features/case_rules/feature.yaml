@@ -7,3 +7,5 @@ help:
     /regler: regler
     /regler/ny: regler
     /regler/{rule_id}: regler
+permissions:
+  edit_case_rules: [administrator]

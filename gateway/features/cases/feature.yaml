@@ -33,3 +33,10 @@ help:
     /saker/{case_id}/versjoner: saksbehandling
     /statistikk: finne-i-koen#hva-mangler-oftest
     /ubesvarte: finne-i-koen#mangelbrev-ingen-har-svart-pa
+permissions:
+  decide_cases: [approver]
+  submit_cases: [firm_admin, applicant]
+  handle_cases: [caseworker, approver]
+  take_cases: [caseworker]
+  register_absences: [approver, administrator]
+  route_cases: [caseworker, approver, zone_operator]

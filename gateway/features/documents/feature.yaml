@@ -15,3 +15,7 @@ help:
     /saker/{case_id}/dokumenter/nytt: dokumenter#legg-til-et-dokument
     /saker/{case_id}/dokumenter/{document_id}/sladd: dokumenter#skjerm-et-dokument
     /saker/{case_id}/dokumenter/{document_id}: dokumenter#skjerm-et-dokument
+permissions:
+  add_documents_to_any_case: [archivist]
+  shield_documents: [caseworker, approver, archivist]
+  follow_up_entries: [caseworker, approver, zone_operator, archivist]

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import Any
 
 from fastapi import Request, Response
@@ -99,6 +99,8 @@ async def step_page(
     views = fields_of(here.type)
     problem = problem and with_instructions(problem, views)
     at = here.keys.index(here.step.key)
+    fields = numbers_first(shown_fields(here.step, values, documents, problem))
+    known = () if problem or typed else case.origin.prefilled
     return await page(
         request,
         caller,
@@ -108,7 +110,8 @@ async def step_page(
         type=here.type,
         step=here.step,
         at=at,
-        fields=numbers_first(shown_fields(here.step, values, documents, problem)),
+        fields=fields,
+        field_groups=_grouped(fields, {x for x in known if x in case.values} - {*case.unfinished}),
         asks_for_orgnr=asks_for_orgnr,
         warnings=here.warnings(check) if check else [],
         warnings_are_new=warnings_are_new,
@@ -123,6 +126,12 @@ async def step_page(
         views=views,
         attached=attached_names(here.type, values, documents),
     )
+
+
+def _grouped(fields: list[ShownField], known: set[str]) -> list[tuple[bool, list[ShownField]]]:
+    """Split the fields into runs. A run of several `known` answers is shown folded."""
+    runs = [(x, list(run)) for x, run in groupby(fields, lambda each: each.view.name in known)]
+    return [(is_known and sum(x.shown for x in run) > 1, run) for is_known, run in runs]
 
 
 def attached_names(

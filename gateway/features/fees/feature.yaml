@@ -11,3 +11,5 @@ modules:
   fees: [/priser*, /fakturagrunnlag*, /api/v1/operator/prices*]
 case_page:
   - {slot: facts, template: shared/parts/case_fee.html, position: 10}
+permissions:
+  edit_fees: [administrator]

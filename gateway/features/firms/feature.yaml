@@ -25,3 +25,6 @@ help:
     /foretak: foretak
     /foretak/{firm_id}: foretak#godkjenn-eller-avsla
     /kompetanse: foretak#kontroller-kompetanse
+permissions:
+  administer_firm: [firm_admin]
+  approve_firms: [firm_registrar]

@@ -6,3 +6,6 @@ help:
   operator:
     /nedetid: nedetid
     /nedetid/{freeze_id}: nedetid
+permissions:
+  plan_freezes: [administrator]
+  grant_exemptions: [zone_operator, approver]

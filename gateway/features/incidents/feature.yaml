@@ -32,3 +32,7 @@ modules:
     - /skjermer*
     - /api/v1/operator/incidents
     - /api/v1/operator/screens*
+permissions:
+  read_incidents: [duty_officer, administrator, auditor]
+  turn_water_on: [duty_officer, zone_operator]
+  handle_incidents: [duty_officer]

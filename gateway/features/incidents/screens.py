@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from fastapi import Request
 
 from gateway.platform.last_known import MAX_WAIT
@@ -12,11 +14,20 @@ from services.identity.contract.operations.screens import CheckScreen
 from services.identity.contract.types.screens import NewScreen
 from services.notify.contract.operations.incidents import ListIncidents
 from services.notify.contract.operations.on_call import GetOnCall
-from services.notify.contract.types.incidents import IncidentRow
+from services.notify.contract.operations.water_left_off import ListWaterLeftOff
+from services.notify.contract.types.incidents import IncidentRow, PlaceLeftOff
 from services.notify.contract.types.on_call import OnCallNow
 
 SOUND = "#lyd"
 """The URL fragment that enables the board's alarm sound on load, if the browser allows it."""
+
+
+class Board(NamedTuple):
+    """The open incidents, most severe first, who is on call, and where the water was left off."""
+
+    rows: list[IncidentRow]
+    on_call: OnCallNow | None
+    left_off: list[PlaceLeftOff]
 
 
 def screen_url(request: Request, caller: Caller, made: NewScreen) -> str:
@@ -25,10 +36,8 @@ def screen_url(request: Request, caller: Caller, made: NewScreen) -> str:
     return f"{home}/tavle/{made.secret}{SOUND}"
 
 
-async def read_board(
-    request: Request, caller: Caller, secret: str
-) -> tuple[list[IncidentRow], OnCallNow | None]:
-    """Return the open incidents, most severe first, and the on-call staff. Raises ScreenNotFound.
+async def read_board(request: Request, caller: Caller, secret: str) -> Board:
+    """Return what a wall screen shows. Raises ScreenNotFound.
 
     Invalid secrets count towards the rate limit. The screen's token allows only these queries and
     never leaves the gateway.
@@ -43,4 +52,5 @@ async def read_board(
     proven = {"token": screen.token, "trace": caller.trace}
     found = await caller.services.call(ListIncidents(open_only=True), **proven)
     on_call = await or_none(caller.services.call(GetOnCall(), **proven), within=MAX_WAIT)
-    return found.items, on_call
+    left_off = await or_none(caller.services.call(ListWaterLeftOff(), **proven), within=MAX_WAIT)
+    return Board(found.items, on_call, left_off.items if left_off else [])

@@ -12,3 +12,5 @@ help:
     /hjelpesider: hjelpesider
     /hjelpesider/ny: hjelpesider#legg-til-en-side
     /hjelpesider/{slug}: hjelpesider#skriv-deres-egen-tekst
+permissions:
+  edit_manual: [editor]

@@ -7,3 +7,5 @@ help:
     /kartlag: kartlag
     /kartlag/fil: kartlag
     /kartlag/wms: kartlag
+permissions:
+  edit_map_layers: [administrator]

@@ -19,3 +19,5 @@ modules:
     - /api/v1/operator/swaps*
     - /api/v1/operator/escalation-plans*
     - /api/v1/operator/shift-notes*
+permissions:
+  manage_duty: [duty_officer, administrator]

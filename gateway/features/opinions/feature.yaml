@@ -15,3 +15,5 @@ help:
     /enheter: uttalelser#enheter
     /enheter/{unit_id}: uttalelser#enheter
     /uttalelser: uttalelser
+permissions:
+  edit_units: [administrator]

@@ -36,3 +36,7 @@ modules:
     - /api/v1/order-kinds*
     - /api/v1/orders/urgent
     - /api/v1/operator/order-rules
+permissions:
+  set_order_limits: [administrator]
+  set_order_rules: [administrator, zone_operator]
+  register_urgent_orders: [duty_officer, zone_operator]

@@ -13,3 +13,9 @@ def following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | 
         return None
     later = valid[ids.index(order.order_id) :]
     return next((each for each in later if each.kind == "turn_on"), None)
+
+
+def preceding_shut_off(order: OrderView, orders: list[OrderView]) -> OrderView | None:
+    """Return the shut-off that a turn-on ends."""
+    pairs = ((each, following_turn_on(each, orders)) for each in reversed(orders))
+    return next((off for off, on in pairs if on and on.order_id == order.order_id), None)

@@ -19,3 +19,5 @@ help:
   operator:
     /palegg: palegg
     /nytt-palegg: palegg
+permissions:
+  start_repair_orders: [caseworker, approver, zone_operator, duty_officer]

@@ -1,3 +1,5 @@
 help:
   operator:
     /kassasjon: dokumenter#kassasjon
+permissions:
+  read_retention_rules: [archivist, administrator, auditor]

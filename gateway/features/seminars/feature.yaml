@@ -25,3 +25,5 @@ help:
 modules:
   seminars: [/fagdager*, /api/v1/seminars*, /api/v1/operator/seminars*]
 always_open: [/fagdager/invitasjoner/avslutt/*]
+permissions:
+  join_seminars: [firm_admin, applicant, field_worker]

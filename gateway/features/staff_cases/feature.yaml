@@ -12,3 +12,5 @@ help:
     /brev-til-post: papirsoknader#brev-som-skal-sendes
 modules:
   staff_cases: [/ny-sak*]
+permissions:
+  post_letters: [caseworker, approver, archivist]

@@ -10,6 +10,7 @@ from pydantic import BaseModel
 from gateway.platform.last_known import MAX_WAIT
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
+from gateway.ui.agenda import in_pairs
 from services.cases.contract.operations.opinions import CountWaitingOpinions
 from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.operations.queue import GetQueueCounts
@@ -53,7 +54,7 @@ async def _opinions(caller: Caller) -> Counts:
 
 async def _orders(caller: Caller) -> Counts:
     found = await caller.call(ListOrders(status=["sent", "postponed"], limit=MAX_COUNT))
-    return {"orders": len(found.items)}
+    return {"orders": len(in_pairs(found.items))}
 
 
 async def _incidents(caller: Caller) -> Counts:

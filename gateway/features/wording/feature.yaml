@@ -6,3 +6,5 @@ help:
   operator:
     /ordlyd: ordlyd
     /ordlyd/{family}/{key}/{language}: ordlyd#endre-en-tekst
+permissions:
+  edit_wording: [administrator]

@@ -5,3 +5,5 @@ chapters:
 help:
   operator:
     /soner: soner
+permissions:
+  edit_zones: [administrator]

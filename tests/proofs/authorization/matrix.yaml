@@ -684,6 +684,7 @@
   of: operator
   in: [staff, neighbour]
   routes:
+    GET /api/v1/operator/water-left-off:
     GET /:
     GET /start:
     GET /i-dag:
@@ -1731,6 +1732,15 @@
     POST /hendelser/{reference}/opplysninger: {form: {seen: "", severity: "2"}}
     POST /hendelser/{reference}/lukk: {form: {note: Ferdig}}
     POST /hendelser/{reference}/lukk-alle: {form: {note: Ferdig, only: "{reference}"}}
+
+- rule: Duty officers and zones record that the water is on again, after an incident has been closed
+  of: operator
+  409: [duty_officer, zone_operator]
+  404: [neighbour]
+  else: 403
+  routes:
+    POST /api/v1/operator/incidents/{reference}/actions/water-on:
+    POST /vannet-er-pa/{reference}: {form: {}}
 
 - rule: Only a colleague at the duty centre can be asked to help
   of: operator

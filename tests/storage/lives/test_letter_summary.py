@@ -2,7 +2,18 @@
 
 from __future__ import annotations
 
+import json
+
+import pytest
+
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    DeliverCompletion,
+    DeliverItem,
+    ReturnDocumentation,
+)
 from services.cases.contract.operations.fees import GetInvoiceBasis
+from services.cases.contract.operations.meters import ReportMeterWork
 from services.cases.contract.operations.reading import GetCase
 
 
@@ -33,3 +44,59 @@ def test_a_firm_sees_only_its_own_charges(life):
 
     own, other = (life.call(who, GetCase(**life.on)).charged_ore for who in "ab")
     assert (own, other) == (life.call("staff", GetInvoiceBasis()).items[0].total_ore, 0)
+
+
+def test_a_decision_lists_the_conditions_and_the_optional_parts_as_documentation(life):
+    life.approve()
+
+    letter = life.town.letter(life.town.case_id, "decision")
+    assert "Dokumentasjon på at vilkår 1 er fulgt" in letter
+    assert "Hvis det er aktuelt: Innmåling" in letter
+
+
+def test_a_letter_has_the_firms_reference(life):
+    life.approve()
+
+    for kind in ("receipt", "decision"):
+        assert f"Deres ref. {life.model.answers['own_reference']}" in life.town.letter(
+            life.town.case_id, kind
+        )
+
+
+def report_completion(life, text=""):
+    life.approve()
+    for item in life.case.checklist.owed:
+        life.others.call(DeliverItem(**life.on, item=item.item, text="Levert"), "a")
+    return life.others.call(DeliverCompletion(**life.on, text=text), "a")
+
+
+def test_submitted_documentation_is_expected_to_be_checked_within_ten_working_days(life):
+    case = report_completion(life)
+
+    assert "innen 18. januar 2027" in life.town.shown(f"/saker/{case.case_id}", "a")
+    returned = [{"item": case.checklist.items[0].item, "reason": "Uskarpt"}]
+    assert life.call("staff", ReturnDocumentation(**life.on, returned=returned)).expected_by is None
+
+
+@pytest.mark.parametrize("is_shielded", [False, True])
+def test_the_completion_letter_states_what_was_built(life, is_shielded):
+    case = report_completion(life, "Lagt dypere enn planlagt")
+    found = json.dumps([{"aspect": "dimension", "service": "water", "surveyed": [40]}])
+    row = f"'{case.case_id}', '', '[\"dimension\"]', NULL, '{found}'"
+    life.town.portal.sql("cases", f"INSERT INTO survey_comparison VALUES ({row})")  # noqa: S608 - test data
+    if is_shielded:
+        life.shield(life.entries[0].document_id, "party")
+    life.others.call(ApproveDocumentation(**life.on, reason="Godtatt", sure=True))
+
+    letter = life.town.letter(case.case_id, "completion")
+    assert "Lagt dypere enn planlagt" in letter
+    assert ("Dimensjon, vann Bygd med 40 mm" in letter) is not is_shielded
+    assert "Innmålingen avviker fra søknaden" in letter
+
+
+def test_a_corrected_meter_number_gives_a_new_completion_letter(life):
+    life.others.swap_meter()
+    [case_id] = life.others.swaps
+    life.others.call(ReportMeterWork(case_id=case_id, new_meter_number="777123", sure=True))
+
+    assert "777123" in life.town.letter(case_id, "completion")

@@ -53,4 +53,4 @@ async def offer_switch(request: Request, caller: Caller, chosen: ChosenFirm) -> 
     me = await caller.call(GetMe())
     places = {(firm.firm_id, firm.utility) for firm in me.firms}
     may = (chosen.firm_id, chosen.utility) in places
-    return await page(request, caller, "shared/switch_firm.html", chosen=chosen, may=may)
+    return await page(request, caller, "shared/switch_firm.html", chosen=chosen, may_switch=may)

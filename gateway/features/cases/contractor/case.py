@@ -10,6 +10,7 @@ from fastapi import Query, Request, Response
 from gateway.features.addresses.form_rows import pick_value
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.contractor import case_highlights
+from gateway.features.cases.contractor.status_box import status_box
 from gateway.features.cases.corrections import Corrections
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.progress import ENDED
@@ -81,13 +82,15 @@ def signature_of(case: CaseView) -> str:
 def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     writes = caller.actor.has("firm_admin", "applicant", "field_worker")
     case, values = data.case, data.values
-    documents = values["documents"] or []
+    documents, corrections = values["documents"] or [], Corrections(case, data.type)
     return {
         **values,
         "letters": case_highlights.current_letters(case, documents),
         "photos": case_highlights.photos_of(documents),
         "names": case_highlights.document_names(case, documents, caller.language, data.type.quick),
-        "corrections": Corrections(case, data.type).show(),
+        "corrections": corrections.show(),
+        "other_fields": corrections.choices,
+        "status_box": status_box(case, values),
         "takes_reference": "own_reference" in values["fields"] and case.status not in ENDED,
         "lookup": None,
         "pick_value": pick_value,

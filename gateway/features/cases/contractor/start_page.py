@@ -1,7 +1,8 @@
-"""A firm's start page ("I dag"): today's visits, work in progress, and what is due."""
+"""A firm's start page ("I dag"): one list of its cases, the most urgent first."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass, field
 from typing import Any
 
 from fastapi import Request, Response
@@ -10,7 +11,42 @@ from gateway.platform.session import Caller
 from gateway.ui.agenda import without_cancelled
 from gateway.ui.page import fragment, page
 from services.cases.contract.operations.pages import LoadStartPage
-from services.cases.contract.types.pages import START_PAGE_ROWS, StartPageContent
+from services.cases.contract.types.calendar import CalendarEntry
+from services.cases.contract.types.case import CaseRow
+from services.cases.contract.types.pages import StartPageContent
+from services.chassis import clock
+from services.chassis.norway import end_of_day
+
+MAX_ROWS = 5
+"""The length of the list, unless more cases than that have a visit today."""
+
+
+@dataclass
+class Job:
+    """A case on the start page, with today's calendar entries. One of the two may be missing."""
+
+    case: CaseRow | None = None
+    entries: list[CalendarEntry] = field(default_factory=list)
+
+    @property
+    def has_visit(self) -> bool:
+        return any(each.kind == "order" for each in self.entries)
+
+    @property
+    def needs_firm(self) -> bool:
+        """Whether the firm has a task other than the work itself."""
+        return bool(self.case and set(self.case.tasks) - {"work"})
+
+    @property
+    def href(self) -> str:
+        """The page of its only visit or obligation, unless the case has a task too."""
+        if self.case and (self.needs_firm or len(self.entries) != 1):
+            return f"/saker/{self.case.case_id}"
+        entry = self.entries[0]
+        if entry.kind == "order" and len(self.entries) == 1:
+            return f"/bestillinger/{entry.entry_id}"
+        duty = f"/plikter/{entry.entry_id}" if entry.kind == "duty" else ""
+        return f"/saker/{entry.case.case_id}{duty}"
 
 
 async def show_start(request: Request, caller: Caller) -> Response:
@@ -21,19 +57,33 @@ async def show_start(request: Request, caller: Caller) -> Response:
     return await page(request, caller, "contractor/start.html", is_start=True, **values)
 
 
+def jobs_of(content: StartPageContent) -> list[Job]:
+    """Return each case once: visits, then what is due by today, other tasks, work, and news."""
+    entries, tonight = without_cancelled(content.today), end_of_day(clock.today())
+    tasks, recent = content.overview.next, [*content.latest, *content.shared]
+    in_order: list[CaseRow | CalendarEntry] = [
+        *(each for each in entries if each.kind == "order"),
+        *(each for each in tasks if each.due_at and each.due_at <= tonight),
+        *(each for each in entries if each.kind != "order"),
+        *tasks,
+        *content.started,
+        *sorted(recent, key=lambda each: not each.news),
+    ]
+    jobs: dict[str, Job] = {}
+    for each in in_order:
+        if isinstance(each, CaseRow):
+            jobs.setdefault(each.case_id, Job()).case = each
+        else:
+            jobs.setdefault(each.case.case_id, Job()).entries.append(each)
+    return [job for at, job in enumerate(jobs.values()) if at < MAX_ROWS or job.has_visit]
+
+
 def _values(content: StartPageContent) -> dict[str, Any]:
-    shown = {row.case_id for row in content.started}
-    agenda = sorted(without_cancelled(content.today), key=lambda entry: entry.kind != "order")
-    visits = sum(entry.kind == "order" for entry in agenda)
+    waiting = [each for each in content.requests if each.state == "waiting"]
     return {
-        "only_duty": content.only_duty,
+        "jobs": jobs_of(content),
         "overview": content.overview,
-        "agenda": agenda[: max(START_PAGE_ROWS, visits)],
-        "agenda_total": len(agenda),
-        "work": content.started,
-        "due": [x for x in content.overview.next if x.case_id not in shown][:START_PAGE_ROWS],
-        "requests": content.requests,
-        "latest": content.latest,
-        "others": content.shared,
+        "only_duty": content.only_duty,
+        "requests_to_answer": sum(x.kind == "takeover" and bool(x.case_id) for x in waiting),
         "usual_types": content.usual_types.items,
     }

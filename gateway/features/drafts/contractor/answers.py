@@ -8,7 +8,7 @@ from typing import Any
 from fastapi import Request, Response
 
 from gateway.features.cases.contractor.case import case_page
-from gateway.features.cases.corrections import Corrections
+from gateway.features.cases.corrections import OTHER, Corrections
 from gateway.features.drafts.row_buttons import complete_properties, press_row_button
 from gateway.platform.problem import Problem
 from gateway.platform.session import Caller, Contractor
@@ -43,9 +43,13 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
     corrections = Corrections(case, await type_of(caller, case))
     corrections.read(form)
     fields, values = corrections.fields, corrections.edited
+    more: dict[str, Any]
+    if form.text("go") == "other":
+        corrections.add_other(form.text("other_field"))
+        return await case_page(request, caller, case_id, typed=form.typed(), **_shown(corrections))
     if pressed := await press_row_button(request, caller, form, fields.values()):
         values[pressed.name] = pressed.rows
-        more = {"typed": form.typed(), "corrections": corrections.show(), "lookup": pressed.lookup}
+        more = {"typed": form.typed(), "lookup": pressed.lookup, **_shown(corrections)}
         return await case_page(request, caller, case_id, **more)
     lookup = await complete_properties(request, caller, form, fields.values(), values)
     answers: list[dict[str, Any]] = []
@@ -57,13 +61,29 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
         corrections.check()
         if not answers:
             raise EmptyAnswer(errors=_first_open(case))
-        supplement = validate(SupplementCase, {"case_id": case_id, "answers": answers})
+        reply = {"case_id": case_id, "answers": answers, "values": corrections.other_values}
+        supplement = validate(SupplementCase, reply)
         await caller.call_with_retry(supplement, "DocumentNotReady")
     except FAILURES as failure:
-        problem = _by_item(problem_for(caller, failure), answers)
-        more = {"corrections": corrections.show(problem), "lookup": lookup}
+        problem = _by_added_field(_by_item(problem_for(caller, failure), answers), corrections)
+        more = {"lookup": lookup, **_shown(corrections, problem)}
         return await _show_again(request, caller, case_id, problem=problem, form=form, more=more)
     return redirect(f"/saker/{case_id}#status")
+
+
+def _shown(corrections: Corrections, problem: Problem | None = None) -> dict[str, Any]:
+    return {"corrections": corrections.show(problem), "other_fields": corrections.choices}
+
+
+def _by_added_field(problem: Problem, corrections: Corrections) -> Problem:
+    """Point errors in other changes at their fields, and add those that have become required."""
+    errors = list(problem.errors)
+    for at, error in enumerate(errors):
+        if error.field.startswith("values."):
+            name, dot, part = error.field.removeprefix("values.").partition(".")
+            corrections.add_other(name)
+            errors[at] = replace(error, field=f"answers.{OTHER}{name}.value{dot}{part}")
+    return replace(problem, errors=errors)
 
 
 def _items(case: CaseView) -> list[ItemView]:

@@ -25,6 +25,7 @@ from gateway.ui.forms import (
 from gateway.ui.page import page, redirect
 from gateway.ui.professions import profession_options
 from gateway.ui.routes import contractor_pages
+from services.chassis import clock
 from services.identity.contract.operations.firms import LookUpFirm
 from services.identity.contract.operations.registration import (
     GetRegistration,
@@ -34,6 +35,7 @@ from services.identity.contract.operations.registration import (
     ResendRegistrationCode,
 )
 from services.identity.contract.operations.trades import ListTrades
+from services.identity.contract.types.firms import approval_expected_on
 from services.identity.contract.types.registration import RegistrationReceipt
 from services.identity.contract.types.users import AccountWarning
 
@@ -200,6 +202,7 @@ async def _progress_page(
         email_proven=known.get("email") == "yes",
         warnings=[each for each in known.get("warnings", "").split() if each in WARNINGS],
         sent_again=sent_again,
+        expected_on=approval_expected_on(clock.now()),
     )
 
 

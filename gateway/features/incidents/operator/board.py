@@ -6,16 +6,15 @@ from typing import Annotated, Any
 
 from fastapi import Path, Request, Response
 
-from gateway.features.incidents.screens import read_board, screen_url
+from gateway.features.incidents.screens import Board, read_board, screen_url
 from gateway.platform.session import Caller, access_to, operator, public
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.on_call import on_call_now
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
+from gateway.ui.water_left_off import places_left_off
 from services.identity.contract.operations.screens import EndScreen, ListScreens, MakeScreen
 from services.notify.contract.operations.incidents import ListIncidents
-from services.notify.contract.types.incidents import IncidentRow
-from services.notify.contract.types.on_call import OnCallNow
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -27,7 +26,8 @@ Wall = Annotated[Caller, public(portal="operator")]
 async def show_board(request: Request, caller: Staff) -> Response:
     """Show the board of open incidents, most severe first. The page refreshes its own list."""
     rows = (await caller.call(ListIncidents(open_only=True))).items
-    return await _board(request, caller, rows, await on_call_now(caller, modules_off=()), "/tavle")
+    board = Board(rows, await on_call_now(caller, modules_off=()), await places_left_off(caller))
+    return await _board(request, caller, board, "/tavle")
 
 
 @router.get("/tavle/{secret}")
@@ -35,20 +35,19 @@ async def show_screen(
     request: Request, caller: Wall, secret: Annotated[str, Path(max_length=200)]
 ) -> Response:
     """Show the board on a wall screen, authenticated by its secret URL and without navigation."""
-    rows, on_call = await read_board(request, caller, secret)
-    return await _board(request, caller, rows, on_call, f"/tavle/{secret}", alone=True)
+    board = await read_board(request, caller, secret)
+    return await _board(request, caller, board, f"/tavle/{secret}", alone=True)
 
 
 async def _board(
     request: Request,
     caller: Caller,
-    rows: list[IncidentRow],
-    on_call: OnCallNow | None,
+    board: Board,
     address: str,
     *,
     alone: bool = False,
 ) -> Response:
-    shown: dict[str, Any] = {"rows": rows, "on_call": on_call, "address": address, "alone": alone}
+    shown: dict[str, Any] = {**board._asdict(), "address": address, "alone": alone}
     if request.headers.get("hx-request"):
         return fragment(request, caller, "operator/parts/board.html", **shown)
     return await page(request, caller, "operator/board.html", **shown)

@@ -9,14 +9,16 @@ from fastapi import Query, Request, Response
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit
-from gateway.ui.page import fragment, page, redirect
+from gateway.ui.page import fragment, local_path, page, redirect
 from gateway.ui.period import Period
 from gateway.ui.routes import operator_pages
+from gateway.ui.water_left_off import places_left_off
 from services.notify.contract.operations.closing import ResolveSource
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.logbook import CountIncidents
 from services.notify.contract.operations.public_notices import ListPublicNotices
 from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
+from services.notify.contract.operations.water_left_off import RecordWaterOn
 from services.notify.contract.references import is_reference
 from services.notify.contract.types.incidents import IncidentNotice
 from services.notify.contract.types.public_notices import PublicNoticeView
@@ -34,6 +36,7 @@ async def show_incidents(
     found = await caller.call(ListIncidents(open_only=vis != "alle"))
     values: dict[str, Any] = {
         "rows": found.items,
+        "left_off": await places_left_off(caller),
         "vis": "alle" if vis == "alle" else "apne",
         "on_duty": caller.actor.has("duty_officer"),
         "closed_now": lukket if is_reference(lukket) else "",
@@ -76,6 +79,15 @@ async def write_shift_note(request: Request, caller: Duty) -> Response:
     text = (await read_form(request)).text("text")
     await submit(request, caller, WriteShiftNote, text=text)
     return redirect("/hendelser")
+
+
+@router.post("/vannet-er-pa/{reference}")
+async def record_water_on(
+    request: Request, caller: Annotated[Caller, access_to(RecordWaterOn)], reference: str
+) -> Response:
+    """Record that water which was left off after an incident is on again."""
+    await submit(request, caller, RecordWaterOn, reference=reference)
+    return redirect(local_path((await read_form(request)).text("til"), "/start"))
 
 
 @router.post("/hendelser/{reference}/lukk-alle")

@@ -43,6 +43,7 @@ from services.notify.contract.operations.taking import (
     RingNext,
     TakeOverIncident,
 )
+from services.notify.contract.operations.water_left_off import ListWaterLeftOff, RecordWaterOn
 from services.notify.contract.types.incidents import (
     IncidentRow,
     Log,
@@ -96,6 +97,8 @@ router.forward("POST", "/operator/incidents/{reference}/actions/step", RecordSte
 router.forward("POST", "/operator/incidents/{reference}/actions/resolve", ResolveIncident)
 router.forward("POST", "/operator/incidents/{reference}/actions/resolve-source", ResolveSource)
 router.forward("POST", "/operator/incidents/{reference}/actions/reopen", ReopenIncident)
+router.forward("GET", "/operator/water-left-off", ListWaterLeftOff)
+router.forward("POST", "/operator/incidents/{reference}/actions/water-on", RecordWaterOn)
 router.forward("GET", "/operator/shift-notes", ListShiftNotes)
 router.forward("POST", "/operator/shift-notes", WriteShiftNote, 201)
 

@@ -14,8 +14,10 @@ from gateway.features.orders.notices import drafts_from_orders
 from gateway.features.orders.operator.orders import WAITING, all_orders
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
-from gateway.ui.page import page
+from gateway.ui.agenda import in_pairs
+from gateway.ui.page import modules_off, page
 from gateway.ui.routes import operator_pages
+from gateway.ui.water_left_off import places_left_off
 from services.cases.contract.operations.opinions import CountWaitingOpinions
 from services.cases.contract.operations.zones import ListZones
 from services.cases.contract.types.orders import OrderView
@@ -65,8 +67,9 @@ async def show_day(
         overdue=overdue,
         next_day=next_day,
         upcoming=upcoming,
-        waiting=waiting,
+        waiting=in_pairs(waiting),
         water_off=water_off,
+        left_off=await places_left_off(caller, modules_off(request, caller)),
         opinions=await or_none(caller.call(CountWaitingOpinions())),
         notice_drafts=notice_drafts,
         contacts=await contacts_of(caller, [*jobs, *overdue, *upcoming]),

@@ -12,14 +12,15 @@ from fastapi import Query, Request, Response
 from gateway.features.cases.operator.case import case_page
 from gateway.features.orders.contacts import contacts_of, number_to_call, route_url
 from gateway.features.orders.notices import notice_of
-from gateway.features.orders.turn_on import following_turn_on
+from gateway.features.orders.turn_on import following_turn_on, preceding_shut_off
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, access_to, operator
-from gateway.ui.agenda import WORKING_DAYS, Week
+from gateway.ui.agenda import WORKING_DAYS, Week, in_pairs
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
-from gateway.ui.page import page, redirect
+from gateway.ui.page import local_path, modules_off, page, redirect
 from gateway.ui.routes import operator_pages
+from gateway.ui.water_left_off import places_left_off
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.completion import CheckItem
 from services.cases.contract.operations.order_rules import GetOrderRules
@@ -84,8 +85,9 @@ async def show_week(
         week=week,
         days=days,
         water_off=water_off,
+        left_off=await places_left_off(caller, modules_off(request, caller)),
         closed=[day for day in days if not is_working_day(day, rules.closed)],
-        waiting=waiting + [each for each in placed if not each.window and each not in waiting],
+        waiting=in_pairs(waiting + [x for x in placed if not x.window and x not in waiting]),
         rows=rows,
         crews=crews,
         zones=zones.items,
@@ -119,22 +121,31 @@ def _rows(orders: list[OrderView], crews: list[Crew]) -> dict[Cell, list[OrderVi
 
 
 @router.get("/bestillinger/{order_id}")
-async def show_order(request: Request, caller: Staff, order_id: str) -> Response:
-    """Show an order with its contact and the actions available to the user."""
+async def show_order(
+    request: Request,
+    caller: Staff,
+    order_id: str,
+    dag: Annotated[Day | None, Query()] = None,
+    lag: Annotated[str, Query(max_length=20)] = "",
+) -> Response:
+    """Show an order and its actions. `dag` and `lag` fill in a move from the week plan."""
     order, rules = await asyncio.gather(
         caller.call(GetOrder(order_id=order_id)), caller.call(GetOrderRules())
     )
     crews = [crew for crew in rules.crews if crew.zone == order.zone]
     case = None
-    if order.kind == "shut_off" and order.case.number:
+    if order.kind in ("shut_off", "turn_on") and order.case.number:
         case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
+    placed = case.orders if case else []
     return await page(
         request,
         caller,
         "operator/order.html",
         order=order,
-        turn_on=following_turn_on(order, case.orders if case else []),
-        notices=await notice_of(caller, order),
+        turn_on=following_turn_on(order, placed),
+        notices=await notice_of(caller, preceding_shut_off(order, placed) or order),
+        wanted_day=dag,
+        wanted_crew=lag,
         crews=crews,
         contact=(await contacts_of(caller, [order])).get(order.order_id),
         number_to_call=number_to_call,
@@ -185,7 +196,7 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
     if move in MOVES_WITH_TIME_CHECK:
         fields["check_time"] = True
     await submit(request, caller, MOVES[move], order_id=order_id, **fields)
-    return redirect(f"/bestillinger/{order_id}")
+    return redirect(local_path(form.text("til"), f"/bestillinger/{order_id}"))
 
 
 def _wanted(form: PostedForm) -> dict[str, str | None]:

@@ -6,6 +6,10 @@ let dragged = null;
 async function drop(cell) {
   const { day, crew } = cell.dataset;
   const times = dragged.dataset;
+  if ("asks" in times) { // the order's page says who will be told, before anything is sent
+    location.assign(`/bestillinger/${times.order}?${new URLSearchParams({ dag: day, lag: crew })}#ny-tid`);
+    return;
+  }
   const wanted = { date: day, from: times.from, to: times.to };
   try {
     await call("POST", `/orders/${times.order}/actions/move`, {

@@ -15,3 +15,4 @@ case_page:
     acceptance: Reply to the notice (PDF)
     closing: Closing letter (PDF)
     completion: Completion letter (PDF)
+  more: "More actions"

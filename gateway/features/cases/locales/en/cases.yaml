@@ -122,6 +122,7 @@ case:
   withdraw_words: The case will be closed. If you want it processed later, you must submit it again.
   withdraw_reason: Reason
   withdraw_now: Yes, withdraw the case
+  expected_check: "We expect to have checked the documentation by {day}."
 timeline:
   title: Progress
   create: Draft created

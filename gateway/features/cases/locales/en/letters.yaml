@@ -29,11 +29,16 @@ items:
   unanswered: Not answered
   value_answered: 'Answer: {value}'
   after: "After"
-  correct_help: "The field replaces the whole answer. Leave in what is correct."
+  correct_help: "Correct what is wrong, and leave the rest."
   correct_above: "Correct the field in item {number}"
   files_replace: "New files replace:"
   files_add: "New files are added to:"
   value_help: "Current value: {value}"
+  change_other: "Change something else"
+  change_other_words: "To correct something that we did not ask about, choose its field here. The change is sent with your answer."
+  other_field: "What needs changing?"
+  show_field: "Show the field"
+  not_asked: "Not requested"
 refusal:
   UnknownTarget: An item refers to a field or file that is not in the case.
   NothingPrepared: There is no draft deficiency letter to send.

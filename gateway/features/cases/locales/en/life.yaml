@@ -125,6 +125,10 @@ appeals:
     withdrawn: Withdrawn
   settled: Concluded {day}
   is_settled: Settled
+  outcome:
+    rejected: Appeal dismissed
+    upheld: Decision upheld
+    overturned: Decision annulled
   earlier: Earlier decisions
   text: What are you appealing against, and what do you want changed?
   text_help: Explain why you think the decision is wrong.

@@ -28,6 +28,7 @@ firms:
   reject: Reject
   reject_reason: Reason (sent to the firm)
   not_looked_up: The register has not responded yet, so the details have not been checked. We will keep trying.
+  expected: "The firm expects an answer by {day}"
 freezes:
   title: Freezes
   lead: Periods when firms cannot submit cases. All banners and dates are based on these settings.

@@ -2,14 +2,7 @@ start:
   title: Today
   search_hint: Address, customer, meter
   usual_types: Usual case types
-  agenda: In the calendar today
-  in_calendar: in the calendar today
-  work: Work in progress
-  latest: Recently changed
   all_cases: All cases
-  duties:
-    one: obligation
-    other: obligations
   task:
     question: Answer the question
     deficiency: Answer the deficiency letter
@@ -18,33 +11,10 @@ start:
     work: Document and report completion
     owner_waiting: Get the owner's confirmation
     owner_objected: Follow up the owner's objection
-  count:
-    question:
-      one: question from us
-      other: questions from us
-    deficiency:
-      one: deficiency letter
-      other: deficiency letters
-    correction:
-      one: case to correct
-      other: cases to correct
-    documentation:
-      one: lacks documentation
-      other: lack documentation
-    work:
-      one: to report as completed
-      other: to report as completed
-    owner_waiting:
-      one: awaits the owner's confirmation
-      other: await the owner's confirmation
-    owner_objected:
-      one: has an objection from the owner
-      other: have an objection from the owner
   at_least: '{count}+'
-  theirs: being processed by us
-  drafts: in draft
-  unread: with updates
   due_today: Due today
+  lists: "Other lists"
+  shared_tasks: "Tasks in other firms' cases"
 cases:
   news: New since your last visit
 filter:

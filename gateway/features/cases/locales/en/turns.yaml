@@ -41,9 +41,5 @@ withdraw_news:
   words: Only editors will be able to read it. The text is kept as a draft.
   submit: Yes, unpublish
 may_not_apply: Do you need to submit applications and notices? Ask your firm's user administrator for the Applicant role.
-start:
-  invited: invitation to a case
-  invitations: invitations to cases
-  shared: waiting for you in other firms' cases
 action:
   take_back_proposal: Withdraw proposal

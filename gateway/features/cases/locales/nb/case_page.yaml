@@ -15,3 +15,4 @@ case_page:
     acceptance: Svaret på meldingen (PDF)
     closing: Brevet om avslutning (PDF)
     completion: Ferdigbrev til kunden (PDF)
+  more: "Flere valg"

@@ -122,6 +122,7 @@ case:
   withdraw_words: Saken avsluttes. Vil dere ha arbeidet behandlet senere, må dere sende inn på nytt.
   withdraw_reason: Hvorfor?
   withdraw_now: Ja, trekk saken
+  expected_check: "Vi regner med å ha kontrollert dokumentasjonen innen {day}."
 timeline:
   title: Saksgang
   create: Utkast opprettet

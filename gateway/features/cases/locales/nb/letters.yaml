@@ -29,11 +29,16 @@ items:
   unanswered: Ikke besvart
   value_answered: 'Svar: {value}'
   after: "Etter"
-  correct_help: "Feltet erstatter hele svaret. La det som er riktig, stå."
+  correct_help: "Rett det som er feil, og la resten stå."
   correct_above: "Rett feltet i punkt {number}"
   files_replace: "Nye filer erstatter:"
   files_add: "Nye filer kommer i tillegg til:"
   value_help: 'Nå: {value}'
+  change_other: "Endre noe annet"
+  change_other_words: "Må dere rette noe vi ikke spurte om, velger dere feltet her. Endringen sendes sammen med svaret."
+  other_field: "Hva skal endres?"
+  show_field: "Vis feltet"
+  not_asked: "Ikke etterspurt"
 refusal:
   UnknownTarget: Et punkt gjelder et felt eller en fil som ikke finnes i saken.
   NothingPrepared: Det er ikke skrevet noe mangelbrev å sende.

@@ -125,6 +125,10 @@ appeals:
     withdrawn: Trukket
   settled: Ferdig behandlet {day}
   is_settled: Ferdig behandlet
+  outcome:
+    rejected: Klagen er avvist
+    upheld: Vedtaket står ved lag
+    overturned: Vedtaket er opphevet
   earlier: Tidligere vedtak
   text: Hva klager dere på, og hva vil dere ha endret?
   text_help: Skriv hvorfor dere mener vedtaket er feil.

@@ -28,6 +28,7 @@ firms:
   reject: Avslå
   reject_reason: Begrunnelse til foretaket
   not_looked_up: Registeret har ikke svart ennå. Opplysningene er ikke kontrollert. Vi spør igjen til registeret svarer.
+  expected: "Foretaket venter svar innen {day}"
 freezes:
   title: Nedetid
   lead: Perioder der foretakene ikke kan sende inn. Alle bannere og datoer følger det som står her.

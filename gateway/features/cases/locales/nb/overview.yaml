@@ -2,14 +2,7 @@ start:
   title: I dag
   search_hint: Adresse, kunde eller måler
   usual_types: Vanlige sakstyper
-  agenda: I kalenderen i dag
-  in_calendar: i kalenderen i dag
-  work: Arbeid i gang
-  latest: Sist endret
   all_cases: Alle saker
-  duties:
-    one: plikt
-    other: plikter
   task:
     question: Svar på spørsmålet
     deficiency: Svar på mangelbrevet
@@ -18,33 +11,10 @@ start:
     work: Dokumenter og meld ferdig
     owner_waiting: Få eierens bekreftelse
     owner_objected: Følg opp eierens innsigelse
-  count:
-    question:
-      one: spørsmål fra oss
-      other: spørsmål fra oss
-    deficiency:
-      one: mangelbrev
-      other: mangelbrev
-    correction:
-      one: sak må rettes
-      other: saker må rettes
-    documentation:
-      one: mangler dokumentasjon
-      other: mangler dokumentasjon
-    work:
-      one: skal meldes ferdig
-      other: skal meldes ferdig
-    owner_waiting:
-      one: mangler eierens bekreftelse
-      other: mangler eierens bekreftelse
-    owner_objected:
-      one: har innsigelse fra eieren
-      other: har innsigelse fra eieren
   at_least: '{count}+'
-  theirs: til behandling hos oss
-  drafts: utkast
-  unread: med noe nytt
   due_today: Frist i dag
+  lists: "Andre lister"
+  shared_tasks: "Oppgaver i andres saker"
 cases:
   news: Nytt siden sist
 filter:

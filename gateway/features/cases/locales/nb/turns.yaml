@@ -41,9 +41,5 @@ withdraw_news:
   words: Ingen utenom redaksjonen kan lese den lenger. Teksten blir liggende som utkast.
   submit: Ja, ta den ned
 may_not_apply: Trenger du å sende inn søknader og meldinger? Be brukeradministratoren i foretaket om rollen Søker.
-start:
-  invited: invitasjon til en sak
-  invitations: invitasjoner til saker
-  shared: venter på dere i andres saker
 action:
   take_back_proposal: Ta tilbake forslaget

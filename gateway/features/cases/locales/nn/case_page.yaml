@@ -15,3 +15,4 @@ case_page:
     acceptance: Svaret på meldinga (PDF)
     closing: Brevet om avslutning (PDF)
     completion: Ferdigbrev til kunden (PDF)
+  more: "Fleire val"

@@ -122,6 +122,7 @@ case:
   withdraw_words: Saka blir avslutta. Vil de ha arbeidet behandla seinare, må de sende inn på nytt.
   withdraw_reason: Kvifor?
   withdraw_now: Ja, trekk saka
+  expected_check: "Vi reknar med å ha kontrollert dokumentasjonen innan {day}."
 timeline:
   title: Saksgang
   create: Utkast oppretta

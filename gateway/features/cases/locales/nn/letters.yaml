@@ -29,11 +29,16 @@ items:
   unanswered: Ikkje svart på
   value_answered: 'Svar: {value}'
   after: "Etter"
-  correct_help: "Feltet erstattar heile svaret. Lat det som er rett, stå."
+  correct_help: "Rett det som er feil, og lat resten stå."
   correct_above: "Rett feltet i punkt {number}"
   files_replace: "Nye filer erstattar:"
   files_add: "Nye filer kjem i tillegg til:"
   value_help: 'No: {value}'
+  change_other: "Endre noko anna"
+  change_other_words: "Må de rette noko vi ikkje spurde om, vel de feltet her. Endringa blir send saman med svaret."
+  other_field: "Kva skal endrast?"
+  show_field: "Vis feltet"
+  not_asked: "Ikkje etterspurt"
 refusal:
   UnknownTarget: Eit punkt gjeld eit felt eller ei fil som ikkje finst i saka.
   NothingPrepared: Det er ikkje skrive noko mangelbrev å sende.

@@ -125,6 +125,10 @@ appeals:
     withdrawn: Trekt
   settled: Ferdig handsama {day}
   is_settled: Ferdig behandla
+  outcome:
+    rejected: Klaga er avvist
+    upheld: Vedtaket står ved lag
+    overturned: Vedtaket er oppheva
   earlier: Tidlegare vedtak
   text: Kva klagar de på, og kva vil de ha endra?
   text_help: Skriv kvifor de meiner vedtaket er feil.

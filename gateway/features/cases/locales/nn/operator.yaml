@@ -28,6 +28,7 @@ firms:
   reject: Avslå
   reject_reason: Grunngjeving til føretaket
   not_looked_up: Registeret har ikkje svart enno. Opplysningane er ikkje kontrollerte. Vi spør igjen til registeret svarer.
+  expected: "Føretaket ventar svar innan {day}"
 freezes:
   title: Nedetid
   lead: Periodar der føretaka ikkje kan sende inn. Alle banner og datoar følgjer det som står her.

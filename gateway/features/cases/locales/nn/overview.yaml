@@ -2,14 +2,7 @@ start:
   title: I dag
   search_hint: Adresse, kunde eller målar
   usual_types: Vanlege sakstypar
-  agenda: I kalenderen i dag
-  in_calendar: i kalenderen i dag
-  work: Arbeid i gang
-  latest: Sist endra
   all_cases: Alle saker
-  duties:
-    one: plikt
-    other: plikter
   task:
     question: Svar på spørsmålet
     deficiency: Svar på mangelbrevet
@@ -18,33 +11,10 @@ start:
     work: Dokumenter og meld ferdig
     owner_waiting: Få stadfesting frå eigaren
     owner_objected: Følg opp motsegna frå eigaren
-  count:
-    question:
-      one: spørsmål frå oss
-      other: spørsmål frå oss
-    deficiency:
-      one: mangelbrev
-      other: mangelbrev
-    correction:
-      one: sak må rettast
-      other: saker må rettast
-    documentation:
-      one: manglar dokumentasjon
-      other: manglar dokumentasjon
-    work:
-      one: skal meldast ferdig
-      other: skal meldast ferdige
-    owner_waiting:
-      one: manglar stadfesting frå eigaren
-      other: manglar stadfesting frå eigaren
-    owner_objected:
-      one: har motsegn frå eigaren
-      other: har motsegn frå eigaren
   at_least: '{count}+'
-  theirs: til behandling hos oss
-  drafts: utkast
-  unread: med noko nytt
   due_today: Frist i dag
+  lists: "Andre lister"
+  shared_tasks: "Oppgåver i andre sine saker"
 cases:
   news: Nytt sidan sist
 filter:

@@ -41,9 +41,5 @@ withdraw_news:
   words: Ingen utanom redaksjonen kan lese ho lenger. Teksten blir liggjande som utkast.
   submit: Ja, ta ho ned
 may_not_apply: Treng du å sende inn søknader og meldingar? Be brukaradministratoren i føretaket om rolla Søkjar.
-start:
-  invited: invitasjon til ei sak
-  invitations: invitasjonar til saker
-  shared: ventar på dykk i andre sine saker
 action:
   take_back_proposal: Ta tilbake forslaget

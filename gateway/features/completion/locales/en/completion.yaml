@@ -36,6 +36,7 @@ reason:
   no_crew: Choose a crew under “Reschedule” first.
   too_late_to_undo: More than 24 hours have passed.
   followed: This cannot be undone because there have been later changes.
+  not_shut_off: The shut-off is not marked as done. Mark it first, or reject it if the water was not shut off.
   nobody_to_tell: You do not need to notify anyone about this order.
   no_inspection: Only an inspection can pass or fail.
   not_approved: The item has not been approved.
@@ -221,6 +222,7 @@ work:
   nothing_missing: Nothing is missing
   add_files: Attach files
   to_case: Back to the case
+  shown_above: "The documentation above shows this"
 photos:
   take: Take photo
   choose: Choose photos

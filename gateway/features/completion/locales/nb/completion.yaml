@@ -36,6 +36,7 @@ reason:
   no_crew: Velg et arbeidslag under «Gi ny tid» først.
   too_late_to_undo: Det er mer enn et døgn siden.
   followed: Noe har skjedd etterpå, så det kan ikke angres.
+  not_shut_off: Stengingen er ikke meldt utført. Meld den utført først, eller avvis den hvis vannet ikke ble stengt.
   nobody_to_tell: Dere skal ikke varsle noen for denne bestillingen.
   no_inspection: Bare en befaring kan være i orden eller ikke.
   not_approved: Delen er ikke godkjent.
@@ -221,6 +222,7 @@ work:
   nothing_missing: Ingenting mangler
   add_files: Legg ved filer
   to_case: Tilbake til saken
+  shown_above: "Dokumentasjonen over viser dette"
 photos:
   take: Ta bilde
   choose: Velg bilder

@@ -36,6 +36,7 @@ reason:
   no_crew: Vel eit arbeidslag under «Gi ny tid» først.
   too_late_to_undo: Det er meir enn eit døgn sidan.
   followed: Noko har skjedd etterpå, så det kan ikkje angrast.
+  not_shut_off: Stenginga er ikkje meld utført. Meld henne utført først, eller avvis henne om vatnet ikkje vart stengt.
   nobody_to_tell: De skal ikkje varsle nokon for denne bestillinga.
   no_inspection: Berre ei synfaring kan vere i orden eller ikkje.
   not_approved: Delen er ikkje godkjend.
@@ -221,6 +222,7 @@ work:
   nothing_missing: Ingenting manglar
   add_files: Legg ved filer
   to_case: Tilbake til saka
+  shown_above: "Dokumentasjonen over viser dette"
 photos:
   take: Ta bilete
   choose: Vel bilete

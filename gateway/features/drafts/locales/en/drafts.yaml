@@ -36,6 +36,7 @@ draft:
     attachment: Attach files again
     date_passed: The date has passed
   same_property: Is the new case also for {place}?
+  change_known: "Filled in for you. Press to change."
 sorter:
   choose: Choose all the files
   help: Or drag them here. We suggest where each file belongs.

@@ -36,6 +36,7 @@ draft:
     attachment: Vedlegg legges ved på nytt
     date_passed: Datoen har passert
   same_property: Gjelder den nye saken også {place}?
+  change_known: "Fylt ut fra før. Trykk for å endre."
 sorter:
   choose: Velg alle filene
   help: Eller dra dem hit. Vi foreslår hvor hver fil hører hjemme.

@@ -36,6 +36,7 @@ draft:
     attachment: Vedlegg må leggjast ved på nytt
     date_passed: Datoen har passert
   same_property: Gjeld den nye saka også {place}?
+  change_known: "Fylt ut frå før. Trykk for å endre."
 sorter:
   choose: Vel alle filene
   help: Eller dra dei hit. Vi føreslår kvar filene høyrer heime.

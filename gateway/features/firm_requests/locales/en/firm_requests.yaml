@@ -1,6 +1,5 @@
 requests:
   title: Requests
-  all: View all requests
   none: No requests in the last month. To ask for more time, open the case.
   kind:
     letter: More time to reply
@@ -38,7 +37,6 @@ requests:
   why_takeover_help: The other firm and the caseworker see what you write.
   takeover_by: '{firm} asks to take over the case.'
   expires: expires on {day}
-  you_answer: You must answer
   answer: Answer the request
   consent_means: If you consent, {firm} takes over the work and sees the case's details at once. You cannot undo this.
   comment: Message to the other firm

@@ -1,6 +1,5 @@
 requests:
   title: Forespørsler
-  all: Se alle forespørslene
   none: Ingen forespørsler den siste måneden. Mer tid ber dere om på saken.
   kind:
     letter: Mer tid til å svare
@@ -38,7 +37,6 @@ requests:
   why_takeover_help: Det andre foretaket og saksbehandleren ser det dere skriver.
   takeover_by: '{firm} ber om å overta saken.'
   expires: går ut {day}
-  you_answer: Dere må svare
   answer: Svar på forespørselen
   consent_means: Samtykker dere, overtar {firm} arbeidet og får se opplysningene i saken med en gang. Dere kan ikke angre.
   comment: Melding til det andre foretaket

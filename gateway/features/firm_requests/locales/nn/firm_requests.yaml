@@ -1,6 +1,5 @@
 requests:
   title: Førespurnader
-  all: Sjå alle førespurnadene
   none: Ingen førespurnader den siste månaden. Meir tid ber de om på saka.
   kind:
     letter: Meir tid til å svare
@@ -38,7 +37,6 @@ requests:
   why_takeover_help: Det andre føretaket og saksbehandlaren ser det de skriv.
   takeover_by: '{firm} ber om å ta over saka.'
   expires: går ut {day}
-  you_answer: De må svare
   answer: Svar på førespurnaden
   consent_means: Samtykkjer de, tek {firm} over arbeidet og får sjå opplysningane i saka med ein gong. De kan ikkje angre.
   comment: Melding til det andre føretaket

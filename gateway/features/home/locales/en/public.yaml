@@ -102,6 +102,7 @@ register:
   waiting: Your application is now with {utility}. You will get a reply by email.
   meanwhile: While you wait
   meanwhile_words: You can already log in and write drafts. You can submit them once the firm is approved.
+  expected: "We expect to answer by {day}."
 catalogue:
   title: Catalogue
   lead: Everything you can submit, who it is for and how long it takes.

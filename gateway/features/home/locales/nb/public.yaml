@@ -102,6 +102,7 @@ register:
   waiting: Søknaden ligger nå hos {utility}. Du får svar på e-post.
   meanwhile: Mens du venter
   meanwhile_words: Du kan logge inn og skrive utkast allerede nå. Innsending åpner når foretaket er godkjent.
+  expected: "Vi regner med å svare innen {day}."
 catalogue:
   title: Katalog
   lead: Alt dere kan sende inn, hvem det er for, og hvor lang tid det tar.

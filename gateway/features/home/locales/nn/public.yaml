@@ -102,6 +102,7 @@ register:
   waiting: Søknaden ligg no hos {utility}. Du får svar på e-post.
   meanwhile: Medan du ventar
   meanwhile_words: Du kan logge inn og skrive utkast alt no. Innsending opnar når føretaket er godkjent.
+  expected: "Vi reknar med å svare innan {day}."
 catalogue:
   title: Katalog
   lead: Alt de kan sende inn, kven det er for, og kor lang tid det tek.

@@ -27,6 +27,9 @@ incidents:
   resolve_source_words: Many people can share a connection, such as neighbours in a block of flats, staff at a nursing home or customers of a mobile network. Only select reports you know are false.
   resolve_source_yes: Close selected
   resolve_which: Incidents to close
+  left_off: "The water is still off"
+  left_off_since: "Left off when incident {reference} was closed on {when}"
+  water_on_again: "The water is back on"
 incident:
   test: Test
   state:

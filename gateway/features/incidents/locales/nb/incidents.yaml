@@ -27,6 +27,9 @@ incidents:
   resolve_source_words: 'Mange kan dele en internettlinje: naboer i en blokk, ansatte på et sykehjem, kunder hos en mobiloperatør. Velg bare dem du vet er falske.'
   resolve_source_yes: Lukk de valgte
   resolve_which: Hvilke?
+  left_off: "Vannet er fortsatt stengt"
+  left_off_since: "Ble stående stengt da hendelse {reference} ble lukket {when}"
+  water_on_again: "Vannet er på igjen"
 incident:
   test: Prøve
   state:

@@ -27,6 +27,9 @@ incidents:
   resolve_source_words: 'Mange kan dele ei internettlinje: naboar i ei blokk, tilsette på ein sjukeheim, kundar hos ein mobiloperatør. Vel berre dei du veit er falske.'
   resolve_source_yes: Lukk dei valde
   resolve_which: Kva for nokre?
+  left_off: "Vatnet er framleis stengt"
+  left_off_since: "Vart ståande stengt då hending {reference} vart lukka {when}"
+  water_on_again: "Vatnet er på att"
 incident:
   test: Prøve
   state:

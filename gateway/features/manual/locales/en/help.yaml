@@ -2,7 +2,7 @@ help:
   title: Help
   this_page: Help with this page
   ask: What do you need help with?
-  ask_help: Ask in your own words, for example "how do I order a water shut-off".
+  ask_help: "Ask in your own words, for example 'how do I answer a deficiency letter'."
   hits: Results for "{asked}"
   no_hits: No results for "{asked}"
   no_hits_words: Try different words, or browse the contents.

@@ -2,7 +2,7 @@ help:
   title: Hjelp
   this_page: Hjelp til denne siden
   ask: Hva lurer du på?
-  ask_help: Spør med dine egne ord, for eksempel «hvordan bestiller jeg vannstenging».
+  ask_help: "Spør med dine egne ord, for eksempel «hvordan svarer jeg på mangelbrev»."
   hits: 'Svar på «{asked}»'
   no_hits: 'Vi fant ikke noe om «{asked}»'
   no_hits_words: Prøv med andre ord, eller se etter i oversikten.

@@ -2,7 +2,7 @@ help:
   title: Hjelp
   this_page: Hjelp til denne sida
   ask: Kva lurer du på?
-  ask_help: Spør med dine eigne ord, til dømes «korleis bestiller eg vasstenging».
+  ask_help: "Spør med dine eigne ord, til dømes «korleis svarer eg på mangelbrev»."
   hits: 'Svar på «{asked}»'
   no_hits: 'Vi fann ikkje noko om «{asked}»'
   no_hits_words: Prøv med andre ord, eller sjå etter i oversikta.

@@ -141,3 +141,4 @@ orders:
     postpone: Postpone
     wasted_trip: Wasted trip
   urgent_call: Nobody is paged about this order. Call {phone} now.
+  move_and_tell: "Move and notify"

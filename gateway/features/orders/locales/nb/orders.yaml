@@ -141,3 +141,4 @@ orders:
     postpone: Utsett
     wasted_trip: Bomtur
   urgent_call: Ingen blir ringt opp om denne bestillingen. Ring {phone} nå.
+  move_and_tell: "Flytt og varsle"

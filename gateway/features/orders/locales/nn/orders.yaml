@@ -141,3 +141,4 @@ orders:
     postpone: Utset
     wasted_trip: Bomtur
   urgent_call: Ingen blir ringd opp om denne bestillinga. Ring {phone} no.
+  move_and_tell: "Flytt og varsle"

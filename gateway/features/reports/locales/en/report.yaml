@@ -98,3 +98,4 @@ report:
     orders: Orders count on the day they were placed. The wait runs until the booked day of work that was carried out.
     incidents: Incidents exclude tests, false reports and further reports of the same event.
   download_table: Download the table
+  contents: "Contents"

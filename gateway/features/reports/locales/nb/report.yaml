@@ -98,3 +98,4 @@ report:
     orders: Bestillinger telles den dagen de ble lagt inn. Ventetiden går fram til avtalt dag for utført arbeid.
     incidents: Hendelser telles uten prøver, falske meldinger og flere meldinger om det samme.
   download_table: Last ned tabellen
+  contents: "Innhold"

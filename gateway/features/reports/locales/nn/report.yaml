@@ -98,3 +98,4 @@ report:
     orders: Bestillingar blir talde den dagen dei vart lagde inn. Ventetida går fram til avtalt dag for utført arbeid.
     incidents: Hendingar blir talde utan prøver, falske meldingar og fleire meldingar om det same.
   download_table: Last ned tabellen
+  contents: "Innhald"

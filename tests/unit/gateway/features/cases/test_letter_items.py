@@ -39,6 +39,7 @@ def _shown(status: str, state: str, *, may_answer: bool = False, target: Any = N
         actions={"supplement": {"enabled": may_answer, "reason": ""}},
         fields={},
         corrections={},
+        other_fields=[],
         by_id=FILES,
         documents=[],
         unsent={},

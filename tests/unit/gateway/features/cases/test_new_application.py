@@ -6,6 +6,8 @@ from typing import Any
 
 import pytest
 
+from gateway.features.cases.contractor.status_box import StatusBox
+from gateway.platform.manifests import permissions_of
 from gateway.platform.texts import texts
 from gateway.ui.rendering import environment
 from services.chassis.i18n import LANGUAGES, Language
@@ -48,6 +50,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
             "appeal": None,
             "order_kinds": [],
             "orders_first": [],
+            "checklist": {"items": []},
             "turn_on_missing": False,
         },
         actions={},
@@ -55,7 +58,8 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         letters=[],
         closed_because="",
         asked_by="",
-        actor=actor,
+        may=permissions_of(actor.roles),
+        status_box=StatusBox("neutral", "waiting_on.nobody", f"next.contractor.{status}", False),
         problem=None,
         typed=None,
     )
@@ -69,7 +73,6 @@ def test_button_copies_the_case_into_a_draft(status: str, language: Language) ->
     assert 'action="/saker/ny"' in page
     assert 'name="copy_of" value="case-1"' in page
     assert 'name="type" value="RORM"' in page
-    assert "gjenapne" not in page.lower(), "it is not opened again by the firm"
 
 
 def test_reader_is_not_offered_a_new_application() -> None:

@@ -9,6 +9,7 @@ from html import unescape
 import pytest
 from httpx import AsyncClient
 
+from gateway.features.cases.contractor.start_page import jobs_of
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.firm_requests import ListFirmRequests
 from services.cases.contract.operations.overview import GetOverview
@@ -17,7 +18,9 @@ from services.cases.contract.types.calendar import Calendar
 from services.cases.contract.types.case import CasePage
 from services.cases.contract.types.firm_requests import FirmRequests
 from services.cases.contract.types.overview import Overview
+from services.cases.contract.types.pages import StartPageContent
 from services.chassis import clock
+from services.chassis.norway import end_of_day
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS
 from tests.unit.gateway.features.cases.test_case_file import AT, row
@@ -41,11 +44,13 @@ async def opened(client: AsyncClient, address: str) -> str:
 
 
 async def test_each_count_opens_the_list_with_its_filter(client: AsyncClient, bus: Bus) -> None:
-    counts = {"ours": 0, "theirs": 0, "drafts": 0, "unread": 4, "shared": 3, "next": []}
+    counts = {"ours": 0, "theirs": 0, "drafts": 0, "to_do": 2, "unread": 4, "shared": 3, "next": []}
     bus.answer(
         GetOverview, Overview.model_validate({**counts, "tasks": {"question": 2, "work": 0}})
     )
-    tiles = re.findall(r'href="([^"]+)"><strong>(\d+)', await opened(client, "/saker"))
+    tiles = re.findall(
+        r'href="(/saker\?[^"]+)"[^>]*>[^<]*\((\d+)\)', await opened(client, "/saker")
+    )
     requested = {}
     for address, count in tiles:
         bus.asked.clear()
@@ -53,7 +58,7 @@ async def test_each_count_opens_the_list_with_its_filter(client: AsyncClient, bu
         request = bus.of(ListCases)[0].request
         requested[count] = (request.task, request.shared, request.news)
     assert requested == {
-        "2": (["question"], False, False),
+        "2": (["question", "work"], False, False),
         "3": (["question", "work"], True, False),
         "4": ([], False, True),
     }
@@ -65,6 +70,25 @@ async def test_todays_orders_are_shown_unless_cancelled(client: AsyncClient, bus
     items = [{**entry, "entry_id": status, "status": status} for status in ("planned", "cancelled")]
     bus.answer(GetCalendar, Calendar.model_validate({"items": items}))
     assert re.findall(r'href="/bestillinger/(\w+)"', await opened(client, "/saker")) == ["planned"]
+
+
+def test_each_case_is_listed_once_and_the_most_urgent_first() -> None:
+    def case(name, **own):
+        return row(name).model_copy(update={"case_id": name, **own})
+
+    visit = {"kind": "order", "title": WORDS, "firm": row("x").firm, "zone": "", "date": SATURDAY}
+    visit |= {"entry_id": "o", "place": "", "revision": 1, "changed_at": AT, "status": "planned"}
+    later = case("later", tasks=["deficiency"], due_at=end_of_day(date(2026, 10, 1)))
+    late = case("late", tasks=["deficiency"], due_at=end_of_day(SATURDAY))
+    content = StartPageContent(
+        overview=Overview(ours=0, theirs=0, drafts=0, unread=0, next=[late, later]),
+        today=[visit | {"case": {"case_id": "visit", "number": "1"}}],
+        started=[case("visit"), case("started")],
+        latest=[case("old"), later, case("news", news=True)],
+        usual_types={"items": []},
+    )
+    ids = [job.case.case_id for job in jobs_of(content)]
+    assert ids == ["visit", "late", "later", "started", "news"]
 
 
 async def test_a_row_leads_with_the_job_and_escapes_it(client: AsyncClient, bus: Bus) -> None:
@@ -92,7 +116,9 @@ async def test_the_calendar_opens_on_today_unless_a_week_is_chosen(
     assert min(shown) >= first.isoformat()
 
 
-async def test_only_waiting_requests_are_listed(client: AsyncClient, bus: Bus) -> None:
+async def test_only_requests_that_wait_for_the_firm_are_counted(
+    client: AsyncClient, bus: Bus
+) -> None:
     request = {
         **dict.fromkeys(("deadline", "until", "settled_at")),
         **dict.fromkeys(("number", "place", "reason", "answer", "case_id"), "x"),
@@ -105,7 +131,6 @@ async def test_only_waiting_requests_are_listed(client: AsyncClient, bus: Bus) -
     items = [{**request, "firm_request_id": each, "state": each} for each in ("waiting", "refused")]
     bus.answer(ListFirmRequests, FirmRequests.model_validate({"items": items}))
     page = await opened(client, "/saker")
-    assert re.findall(r'href="/foresporsler#f-(\w+)"', page) == ["waiting"]
-    assert "Sluk AS ber om å overta saken." in page
+    assert "Forespørsler (1)" in page
     update = await client.get("/saker", headers={**by_cookie("kari"), "HX-Request": "true"})
-    assert "Sluk AS ber om å overta saken." in update.text
+    assert "Forespørsler (1)" in update.text

@@ -1,0 +1,69 @@
+"""What the box at the top of a firm's case page says about whose turn it is."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from services.cases.contract.types.case import CaseView
+
+APPROVED = ("approved", "approved_with_conditions")
+WORKING = (*APPROVED, "under_construction")
+
+
+@dataclass(frozen=True)
+class StatusBox:
+    """`label` and `heading` are text keys."""
+
+    color: str
+    label: str
+    heading: str
+    must_fix: bool
+    """Whether the firm must correct something during the work."""
+
+
+def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
+    """Choose the box's texts. `page` has the values that both portals' case pages share."""
+    is_granted = case.status in (*APPROVED, "statement_given")
+    colors = {
+        "firm": "warning",
+        "utility": "info",
+        "nobody": "success" if is_granted else "neutral",
+    }
+    must_fix = case.waiting_on == "firm" and case.status in WORKING
+    is_forwarded = case.status == "appealed" and case.appeal and case.appeal.state == "sent_on"
+    is_reported = case.status == "completion_reported"
+    owes = is_reported and case.waiting_on == "firm"
+    may_send = any(x.name == "deliver_final_documentation" and x.enabled for x in case.actions)
+    is_noted = case.case_class == "notice" and not case.decision and not case.order_kinds
+    labels = {
+        "appeals.state.sent_on": is_forwarded,
+        "waiting_on.firm": must_fix,
+        "work.ready": case.status in APPROVED and case.order_kinds,
+        "work.under_way": case.status == "under_construction",
+        "work.papers_open": owes,
+    }
+    headings = {
+        "appeals.with_body": is_forwarded,
+        "appeals.kept": case.appeal and case.appeal.prepared_at and not case.appeal.settled_at,
+        "life.closed_unapproved": page["closed_unapproved"],
+        "life.noted": case.status == "closed" and is_noted,
+        "work.papers_unsent": owes and may_send and not page["unsent_items"],
+        "work.papers_missing": owes,
+        "work.mend": must_fix,
+        "workbench.noted_order_first": case.orders_first and case.noted,
+        "work.order_first": case.orders_first,
+        "question.for_firm": page["asked_by"] == "utility" and case.waiting_on == "utility",
+        "workbench.noted_for_firm": case.noted,
+    }
+    return StatusBox(
+        colors[case.waiting_on],
+        _first(labels) or f"waiting_on.{case.waiting_on}",
+        _first(headings) or f"next.contractor.{case.status}",
+        must_fix,
+    )
+
+
+def _first(candidates: Mapping[str, object]) -> str:
+    return next((key for key, applies in candidates.items() if applies), "")

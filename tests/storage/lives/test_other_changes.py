@@ -1,0 +1,55 @@
+"""The answer to a deficiency letter can change fields that the letter did not ask about."""
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
+from services.cases.contract.operations.reading import GetCase
+
+
+@pytest.fixture
+def reply(life):
+    missing = [{"code": "clarify", "text": "Hvor går ledningen?"}]
+    case = life.others.call(RequestInformation(**life.on, missing=missing))
+    answers = [{"item_id": case.deficiencies[0].items[0].item_id, "text": "Langs gjerdet"}]
+
+    def send(**values):
+        return life.others.call(SupplementCase(**life.on, answers=answers, values=values), "a")
+
+    return send
+
+
+def test_staff_and_the_journal_see_the_change(life, reply):
+    assert "Endre noe annet" in life.town.shown(f"/saker/{life.town.case_id}", "a")
+    reply(responsible_name="Nora Ny")
+
+    page = life.town.shown(f"/saker/{life.town.case_id}")
+    assert "Fagansvarlig for utførelsen Ikke etterspurt Før" in page
+    assert "Nora Ny" in life.town.read(life.town.entries()[-1])
+
+
+@pytest.mark.parametrize(
+    ("values", "field"),
+    [
+        ({"own_reference": "Ny"}, "own_reference"),
+        ({"site_plan": []}, "site_plan"),
+        ({"responsible_name": None}, "responsible_name"),
+        ({"responsible_mobile": "12"}, "responsible_mobile"),
+        ({"subscription": "end"}, "ended_reason"),
+    ],
+)
+def test_a_change_that_is_invalid_or_leaves_the_form_incomplete_is_refused(
+    life, reply, values, field
+):
+    with pytest.raises(RemoteRefusal) as refused:
+        reply(**values)
+
+    assert [each.field for each in refused.value.errors] == [f"values.{field}"]
+    assert life.call("a", GetCase(**life.on)).status == "information_requested"
+
+
+def test_no_field_changes_without_a_letter(life):
+    change = SupplementCase(**life.on, text="Ny", values={"responsible_name": "Nora Ny"})
+
+    with pytest.raises(RemoteRefusal, match="EmptyAnswer"):
+        life.call("a", change)

@@ -1,0 +1,127 @@
+"""Whatever is done to a shut-off and its turn-on, the public reads only times that were entered."""
+
+from __future__ import annotations
+
+import os
+from contextlib import suppress
+from datetime import time, timedelta
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations import orders
+from services.cases.contract.types.orders import WantedTime
+from services.chassis import clock
+from services.chassis.norway import add_working_days, at_local_time
+from services.notify.contract.operations.public_notices import GetOrderNotice, PublishPublicNotice
+from tests.support import seeded
+
+SIMPLE = (orders.AcceptOrder, orders.CompleteOrder, orders.ReopenOrder)
+
+
+def weekday(ahead):
+    return add_working_days(clock.today(), ahead)
+
+
+class Outage:
+    def __init__(self, life):
+        life.approve()
+        life.order("a", "shut_off", weekday(7))
+        self.life, self.entered = life, set()
+        self.ids = {each.kind: each.order_id for each in life.case.orders}
+        self.do(orders.AcceptOrder, "shut_off")
+
+    def order(self, kind):
+        return self.life.call("staff", orders.GetOrder(order_id=self.ids[kind]))
+
+    def window(self, kind):
+        window = self.order(kind).window
+        return window and [at_local_time(window.day, each) for each in (window.from_, window.to)]
+
+    @property
+    def notice(self):
+        found = self.life.call("staff", GetOrderNotice(order_id=self.ids["shut_off"])).items
+        return found[0] if found else None
+
+    def do(self, command, kind, **given):
+        self.life.town.portal.set_clock(clock.now() + timedelta(seconds=20))
+        self.life.call("staff", command(order_id=self.ids[kind], **given))
+        for each in self.ids:
+            order = self.order(each)
+            self.entered |= {*(self.window(each) or ())}
+            self.entered |= {order.log[-1].at} if order.status == "done" else set()
+        if (draft := self.notice) and draft.published_at is None:
+            publish = PublishPublicNotice(notice_id=draft.notice_id, revision=draft.desk.revision)
+            self.life.call("staff", publish)
+
+    def check(self):
+        notice, off, on = self.notice, self.order("shut_off"), self.order("turn_on")
+        assert {notice.starts_at, notice.ends_at} - {None} <= self.entered
+        assert on.status != "done" or off.status in ("done", "rejected")
+        if off.status == "done":
+            assert notice.kind == ("water_back" if on.status == "done" else "acute_closure")
+            assert notice.starts_at in (None, off.log[-1].at)
+        else:
+            assert notice.kind not in ("acute_closure", "water_back")
+        if off.status in ("accepted", "planned"):
+            assert notice.starts_at == self.window("shut_off")[0]
+        if notice.starts_at and off.status != "sent" and on.status in ("accepted", "planned"):
+            end = self.window("turn_on")[1]  # an undone shut-off can come after its turn-on
+            assert notice.ends_at == (end if end > notice.starts_at else None)
+
+
+@pytest.mark.parametrize("number", range(int(os.environ.get("LIVES", "8"))))
+def test_every_notice_matches_the_entered_times(life, number):
+    del number  # the test's id seeds the generator
+    outage, dice = Outage(life), seeded.generator()
+    for _ in range(25):
+        kind = dice.choice(["shut_off", "turn_on"])
+        wanted = WantedTime(day=weekday(dice.randint(6, 9)), from_=time(dice.choice([8, 10, 12])))
+        command, given = dice.choice(
+            [
+                *((each, {}) for each in SIMPLE * 2),
+                *[(orders.MoveOrder, {"wanted": wanted, "sure": True})] * 3,
+                (orders.PostponeOrder, {"reason": "Sykdom"}),
+            ]
+        )
+        with suppress(RemoteRefusal):
+            outage.do(command, kind, **given)
+        outage.check()
+
+
+def test_a_turn_on_cannot_be_done_before_its_shut_off(life):
+    outage = Outage(life)
+
+    with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
+        outage.do(orders.CompleteOrder, "turn_on")
+    page = life.town.post(f"/bestillinger/{outage.ids['turn_on']}/complete", {"sure": "yes"})
+    assert "Stengingen er ikke meldt utført" in page.text
+
+
+def test_without_a_turn_on_a_moved_shut_off_has_no_end(life):
+    outage = Outage(life)
+    outage.do(orders.RejectOrder, "turn_on", reason="Bestill på nytt")
+    outage.do(orders.MoveOrder, "shut_off", wanted=WantedTime(day=weekday(8), from_=time(8)))
+
+    assert outage.notice.ends_at is None
+    assert outage.notice.lead["nb"].endswith("Vi vet ennå ikke når det er tilbake.")
+
+
+@pytest.mark.parametrize("kind", ["shut_off", "turn_on"])
+def test_the_form_that_moves_a_published_shut_off_says_who_is_told(life, kind):
+    outage = Outage(life)
+
+    page = life.town.shown(f"/bestillinger/{outage.ids[kind]}?dag={weekday(9)}")
+    assert "Foretaket, 0 abonnenter i området" in page
+    assert "Flytt og varsle" in page
+
+
+def test_a_waiting_pair_is_one_row_that_one_press_confirms(life):
+    life.approve()
+    life.order("a", "shut_off", weekday(7))
+    off, on = life.case.orders
+
+    assert life.town.shown("/dagens-jobber").count("Bekreft tiden") == 1
+    done = life.town.post(f"/bestillinger/{off.order_id}/accept", {"til": "/dagens-jobber"})
+    assert done.headers["location"] == "/dagens-jobber"
+    assert life.call("staff", orders.GetOrder(order_id=on.order_id)).status == "accepted"

@@ -115,7 +115,15 @@ def check(backups: Backups, name: str) -> tuple[str, bool]:
 
 
 def _restore_to_temporary(server: Server, backup: Backup) -> dict[str, databases.Contents]:
-    return {x: databases.restore_to_temporary(server, x, backup.database(x)) for x in DATABASES}
+    restored = {}
+    for name in DATABASES:
+        try:
+            restored[name] = databases.restore_to_temporary(server, name, backup.database(name))
+        except ProgramFailed as error:
+            problem = f"{name}.dump in the backup {backup.folder.name} could not be restored"
+            advice = "The portal's data is unchanged. Use an older backup, or the off-host copy."
+            raise ProgramFailed(f"{problem}: {error}\n{advice}") from None
+    return restored
 
 
 def _folder(setting: str) -> Path | None:

@@ -17,7 +17,7 @@ from pathlib import Path
 
 from deploy.backup.databases import Contents
 from deploy.backup.stored_files import Sizes, delete_unreferenced
-from services.chassis.objects.folder import FolderStore
+from services.chassis.objects.folder import SUFFIX, FolderStore
 
 RETENTION = timedelta(days=30)
 """Retention of backups. Data erased in the portal disappears from all backups after this time."""
@@ -100,6 +100,14 @@ class Backups:
         if not named:
             raise NoBackup(f"There is no {f'backup {name}' if name else 'backup'} in {self.root}.")
         return named[-1]
+
+    def has_every_file(self) -> bool:
+        """Return whether every stored file that a complete backup lists is here."""
+        try:
+            keys = {key for backup in self.whole() for key in backup.files}
+        except (OSError, ValueError):
+            return False
+        return all((self.root / "objects" / f"{key}{SUFFIX}").exists() for key in keys)
 
     def delete_expired(self, now: datetime) -> None:
         """Delete expired and incomplete backups and their files, but never the newest good one."""

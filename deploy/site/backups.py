@@ -10,7 +10,7 @@ import sys
 from datetime import UTC, datetime
 from pathlib import Path
 
-from deploy.backup.folder import RETENTION, Backup
+from deploy.backup.folder import RETENTION, Backup, Backups
 from deploy.images.site_size import left_out
 from deploy.images.trial import USER
 from deploy.local.failure import CannotStart
@@ -21,6 +21,8 @@ from deploy.site.folder import SiteFolder
 
 _WHOLE = re.compile(r" (\d{4}-\d\d-\d\dT\d{6})/contents\.json$", re.M)
 _ONLY_BACKUPS = ("--include=/objects/***", "--include=/????-??-??T??????/***", "--exclude=*")
+NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
+_NOT_COPIED = "The backups could not be copied to"
 
 
 def backup(site: SiteFolder, *arguments: str) -> None:
@@ -32,10 +34,13 @@ def backup(site: SiteFolder, *arguments: str) -> None:
         raise CannotStart("The restore has not finished, so there is nothing to back up.")
     failure = "The last backup failed."
     try:
+        if not site.backups.is_dir():
+            advice = "Mount its disk, or run `site up` to create it."
+            raise CannotStart(f"The backup folder {site.backups} is missing. {advice}")
         compose(site, *RUN, "backup")
         if destination := site.facts.get("copy_to"):
-            failure = f"The backups could not be copied to {destination}."
-            copy(site, destination)
+            failure = f"{_NOT_COPIED} {destination}."
+            _copy_again(site, destination)
     except (CannotStart, subprocess.CalledProcessError):
         site.backup_failure.write_text(failure)
         raise
@@ -43,25 +48,56 @@ def backup(site: SiteFolder, *arguments: str) -> None:
 
 
 def copy(site: SiteFolder, destination: str) -> None:
-    """Copy the backups with rsync, and store the destination for every later backup.
-
-    Expired backups are deleted there, unless it has something that this host should have too.
-    """
-    own, destination = set(site.backup_names), _folder(destination)
-    if not own:
+    """Copy the backups to a destination, and store it for every later backup."""
+    destination = _folder(destination)
+    if not (own := site.backup_names):
         raise CannotStart(f"There is no backup in {site.backups}. Run `site backup` first.")
-    # The files go first, so that an interrupted copy leaves no backup without its files.
-    _rsync("--include=/objects/***", "--exclude=*", f"{site.backups}/", destination)
-    _rsync("--delay-updates", *_ONLY_BACKUPS, f"{site.backups}/", destination)
+    _require_other_disk(site, destination)
+    _rsync("--exclude=*", f"{site.backups}/", destination)  # creates the folder
+    there = _names_at(destination)
+    if there and destination != site.facts.get("copy_to") and set(there).isdisjoint(own):
+        raise CannotStart(f"{destination} has backups of another site. Name an empty folder.")
+    _update(site, destination, there)
     site.remember(copy_to=destination)
-    missing, oldest = set(_names_at(destination)) - own, datetime.now(UTC) - RETENTION
+    if site.backup_failure.exists() and site.backup_failure.read_text().startswith(_NOT_COPIED):
+        site.backup_failure.unlink()
+    echo("Every later backup is copied there too. Renew your copy of the site folder.")
+
+
+def _copy_again(site: SiteFolder, destination: str) -> None:
+    _require_other_disk(site, destination)
+    if not (there := _names_at(destination)):
+        advice = "If the disk is new, run `site copy-backups` again."
+        raise CannotStart(f"{destination} has no backups, so its disk is not mounted. {advice}")
+    _update(site, destination, there)
+
+
+def _require_other_disk(site: SiteFolder, destination: str) -> None:
+    is_local = destination.startswith("/")
+    if is_local and _device(Path(destination)) in (_device(site.backups), _device(site.root)):
+        problem = f"{destination} is on the same disk as the backups or the site folder."
+        raise CannotStart(f"{problem} Mount another disk there, or name another host.")
+
+
+def _update(site: SiteFolder, destination: str, there: list[str]) -> None:
+    """Add what the destination lacks, and delete what has expired.
+
+    No file is overwritten, so that damage on this host does not reach the copy.
+    """
+    own, places = site.backup_names, ("--ignore-existing", f"{site.backups}/", destination)
+    # The files go first, so that an interrupted copy leaves no backup without its files.
+    _rsync("--include=/objects/***", "--exclude=*", *places)
+    _rsync("--delay-updates", *(f"--include=/{name}/***" for name in own), "--exclude=*", *places)
+    echo(f"Copied the backups to {destination}.")
+    missing, oldest = set(there) - set(own), datetime.now(UTC) - RETENTION
     is_known = site.facts.get("mirrored_to") == destination
-    if any(Backup(Path(name)).taken_at > oldest or not is_known for name in missing):
-        echo(f"{destination} has backups that this host lacks, so nothing was deleted there.")
+    is_needed = any(Backup(Path(name)).taken_at > oldest or not is_known for name in missing)
+    if is_needed or not Backups(site.backups).has_every_file():
+        echo("Some backups are missing or incomplete on this host, so nothing was deleted there.")
     else:
-        _rsync("--delete", *_ONLY_BACKUPS, f"{site.backups}/", destination)
+        retained = (f"--exclude=/{name}/" for name in own)
+        _rsync("--delete", "--existing", *retained, *_ONLY_BACKUPS, *places)
         site.remember(mirrored_to=destination)
-    echo(f"Copied the backups to {destination}. Every later backup is copied there too.")
 
 
 def adopt(site: SiteFolder, saved: Path) -> None:
@@ -103,8 +139,9 @@ def restore(site: SiteFolder, name: str, source: str | None, *, is_sure: bool) -
         echo("The portal is stopped. Restore another backup, or run `site up --force`.")
         raise
     starting.up(site, force=True)
+    echo(f"Restored {chosen[-1]} and started the portal.")
     if not site.facts.get("copy_to"):
-        echo("The backups are not copied off this host until you run `site copy-backups`.")
+        echo(NO_COPY)
 
 
 def _confirm(name: str) -> None:
@@ -113,6 +150,11 @@ def _confirm(name: str) -> None:
         raise CannotStart(f"{question} To restore it without a terminal, add --yes.")
     if input(f"{question} Type yes to restore it: ").strip().lower() != "yes":
         raise CannotStart("Cancelled; nothing was changed.")
+
+
+def _device(path: Path) -> int:
+    """Return the file system that holds the path, or would hold it."""
+    return next(each for each in (path, *path.parents) if each.exists()).stat().st_dev
 
 
 def _folder(place: str) -> str:

@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 from deploy.images.trial import USER
+from deploy.local.__main__ import version
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import PRIVATE_MODE
@@ -99,6 +100,7 @@ def _create(site: SiteFolder, chosen: argparse.Namespace) -> None:
         raise CannotStart(f"{', '.join(broken)} must be on one line.")
     options = {"size": chosen.size or "small", "sms_sender": chosen.sms_sender or ""}
     site.create(ask(vars(chosen)) | options, more)
+    site.remember(release=version())
     try:
         site.generate()
     except CannotStart as error:
@@ -182,5 +184,7 @@ def main(argv: list[str]) -> int:
         raise CannotStart(f"No access to {error.filename}. Run the command as root.") from None
     except OSError as error:
         raise CannotStart(str(error)) from None
+    except KeyboardInterrupt:
+        raise CannotStart("Interrupted. To finish, run the same command again.") from None
     except EOFError:
         raise CannotStart("Cancelled; nothing was written.") from None

@@ -47,7 +47,8 @@ def up(site: SiteFolder, *, force: bool = False) -> None:
         users = (*SERVICES, *RELAYS, "documents-inspector")
         compose(site, "stop", *(name for name in users if name not in unused))
     compose(site, "up", "--detach")
-    site.remember(running=code, release=version(), started=facts.get("started") or time.time())
+    now = time.time()
+    site.remember(running=code, release=version(), started=facts.get("started", now), last_up=now)
     if options := facts.get("set_up"):
         compose(site, *SET_UP, *options)
         site.remember(set_up=None)

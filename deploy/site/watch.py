@@ -20,11 +20,13 @@ from deploy.images.site_size import is_small, left_out
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.processes import SERVICES
+from deploy.site.backups import NO_COPY
 from deploy.site.compose import docker_output
 from deploy.site.folder import SiteFolder
 
 HOUR = 3600
 MAX_BACKUP_AGE, REPEAT_AFTER = 26 * HOUR, 24 * HOUR
+STARTUP_SECONDS = 180
 MAX_DISK_USE = 0.85
 READY_AT = {"gateway": GATEWAY_PORT} | dict.fromkeys(
     (*SERVICES, "documents-inspector"), METRICS_PORT
@@ -51,7 +53,7 @@ def watch(site: SiteFolder, *, test_mail: bool) -> int:
     problems = dict([*_backups(site), *_disks(site), *_processes(site)])
     newest = "".join(site.backup_names[-1:]) or "none yet"
     report = "\n".join(problems.values()) or f"No problems. The newest backup: {newest}."
-    echo(report)
+    echo(report if site.facts.get("copy_to") else f"{report}\n{NO_COPY}")
     state = site.root / "watch.json"
     mailed = json.loads(state.read_text() if state.exists() else '{"problems": [], "at": 0}')
     is_due = problems and time.time() - mailed["at"] > REPEAT_AFTER
@@ -92,7 +94,7 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
     down = set(lasting) - {*left_out(site.settings), *running.split()}
     for name in sorted(down):
         yield name, f"{name} is not running. Read its log, and run `./entreprenorportalen site up`."
-    if not down:
+    if not down and time.time() - site.facts.get("last_up", 0) > STARTUP_SECONDS:
         probe = ("python", "-c", _PROBE, *(f"{name}:{port}" for name, port in READY_AT.items()))
         failing = docker_output(site, "compose", "exec", "-T", "gateway", *probe)
         for name in ["gateway"] if failing is None else failing.split():

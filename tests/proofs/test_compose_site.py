@@ -13,6 +13,7 @@ import shutil
 import subprocess
 from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 import trustme
@@ -34,6 +35,7 @@ pytestmark = [
     pytest.mark.skipif("CONTAINERS" not in os.environ, reason="`make images` tries it"),
 ]
 AUTHORITY = trustme.CA()
+OTHER_DISK = "/dev/shm"  # noqa: S108 - a file system of its own
 SIGNATURES_MB, HOST_MB = 1300, 600
 """Allowances for ClamAV's official signatures, and for the kernel and Docker."""
 
@@ -88,12 +90,12 @@ def memory_mb(environment):
 
 
 def test_a_small_site_decides_a_case_and_is_restored_on_a_new_host():
-    with engine() as (place, environment):
+    with engine() as (place, environment), TemporaryDirectory(dir=OTHER_DISK) as other_disk:
         (place / "old" / "2019-1234").mkdir(parents=True)
         own = {
             "site init": f"site init {shlex.join(answers(place))}",
             "/old/files": f"{place}/old",
-            "backup@nas.nordvik.no:portal": f"{place}/nas",
+            "backup@nas.nordvik.no:portal": f"{other_disk}/nas",
             "/mnt/usb/entreprenorportalen": f"{place}/usb",
         }
         typed = Typed(environment, own)

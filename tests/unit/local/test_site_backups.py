@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import ssl
 from datetime import UTC, datetime, timedelta
@@ -12,7 +13,8 @@ import trustme
 from aiosmtpd.controller import Controller
 
 from deploy.local.failure import CannotStart
-from deploy.site import commands
+from deploy.site import backups, commands
+from services.chassis.objects.folder import SUFFIX
 from tests.support.ports import free_port
 from tests.unit.local.test_site_command import FLAGS, calls, init, machine
 
@@ -21,21 +23,28 @@ pytestmark = pytest.mark.skipif(not shutil.which("rsync"), reason="`make test-de
 RUNNING = "proxy postgres rabbitmq clamav freshclam gateway identity cases documents notify"
 
 
+@pytest.fixture(autouse=True)
+def disks(monkeypatch):
+    """Put `nas` on another disk than the site and its backups."""
+    monkeypatch.setattr(backups, "_device", lambda path: "nas" in path.parts)
+
+
 def saved(days_ago, folder="backups"):
     name = f"{datetime.now(UTC) - timedelta(days=days_ago):%Y-%m-%dT%H%M%S}"
-    for file in (f"{name}/contents.json", f"objects/{days_ago}"):
+    for file in (f"{name}/contents.json", f"{name}/cases.dump", f"objects/{days_ago}{SUFFIX}"):
         Path(folder, file).parent.mkdir(parents=True, exist_ok=True)
         Path(folder, file).write_text("{}")
+    Path(folder, name, "files.json").write_text(json.dumps({days_ago: 2}))
     return name
 
 
 def lose(name, days_ago):
     shutil.rmtree(f"backups/{name}")
-    Path(f"backups/objects/{days_ago}").unlink()
+    Path(f"backups/objects/{days_ago}{SUFFIX}").unlink()
 
 
 def names(folder):
-    return {each.name for each in Path(folder).iterdir()}
+    return {each.name.removesuffix(SUFFIX) for each in Path(folder).iterdir()}
 
 
 @pytest.mark.parametrize(("days_ago", "remains"), [(31, False), (29, True)])
@@ -56,11 +65,57 @@ def test_a_new_site_does_not_delete_the_last_copy_of_a_lost_one():
     init(*FLAGS)
     lost = saved(40, "nas")
     saved(0)
+    with pytest.raises(CannotStart, match="another site"):
+        commands.main(["copy-backups", "nas"])
+
+    assert names("nas") == {lost, "objects"}
+
+
+@pytest.mark.parametrize("damage", [Path.unlink, lambda file: file.write_text("")])
+@pytest.mark.parametrize("file", ["{}/cases.dump", "{}/files.json", f"objects/1{SUFFIX}"])
+def test_damage_on_the_host_does_not_reach_the_copy(file, damage):
+    init(*FLAGS)
+    file = file.format(saved(1))
     commands.main(["copy-backups", "nas"])
+    intact = Path("nas", file).read_text()
+    damage(Path("backups", file))
+    new = saved(0)
     commands.main(["backup"])
 
-    assert lost in names("nas")
-    assert "40" in names("nas/objects")
+    assert Path("nas", file).read_text() == intact
+    assert new in names("nas")
+
+
+def test_an_unfinished_backup_is_not_copied():
+    init(*FLAGS)
+    finished = saved(1)
+    Path("backups", saved(0), "contents.json").unlink()
+    commands.main(["copy-backups", "nas"])
+
+    assert names("nas") == {finished, "objects"}
+
+
+def test_the_copy_fails_while_its_disk_is_not_mounted():
+    init(*FLAGS)
+    saved(1)
+    commands.main(["copy-backups", "nas"])
+    shutil.rmtree("nas")
+    Path("nas").mkdir()
+    with pytest.raises(CannotStart, match="not mounted"):
+        commands.main(["backup"])
+
+    assert not names("nas")
+    assert "could not be copied" in Path("site/backup.failed").read_text()
+    commands.main(["copy-backups", "nas"])
+    assert not Path("site/backup.failed").exists()
+
+
+@pytest.mark.parametrize("destination", ["backups", "backups/copy", "site", "mount-point"])
+def test_a_copy_on_the_same_disk_is_refused(destination):
+    init(*FLAGS)
+    saved(1)
+    with pytest.raises(CannotStart, match="same disk"):
+        commands.main(["copy-backups", destination])
 
 
 @pytest.fixture
@@ -72,7 +127,7 @@ def restore():
     return ["restore", "--from=nas", "--site-copy=usb"]
 
 
-def test_one_command_restores_on_a_new_host_and_invites_nobody(restore):
+def test_one_command_restores_on_a_new_host_and_invites_nobody(restore, capsys):
     saved(2, "nas")
     newest = saved(1, "nas")
     assert commands.main(restore) == 0
@@ -80,6 +135,7 @@ def test_one_command_restores_on_a_new_host_and_invites_nobody(restore):
     done = calls()
     assert done.index(f"run --rm -T backup restore {newest}") < done.index("up --detach")
     assert not [each for each in done if "set_up" in each]
+    assert "upgrading" not in capsys.readouterr().out
     assert names("backups") == names("nas")
     assert Path("cron").read_text().count(" root ") == 2
 

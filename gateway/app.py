@@ -81,7 +81,7 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
         SharedAssets(assets, services),
         EmergencyLane(spool, services, rates.late, addresses, Replicator(settings, spool, portals)),
         Streams(),
-        SiteContextCache(services, portals, settings.duty_phone_shown),
+        SiteContextCache(services, portals),
         FrontPageCache(services),
         ReferenceDataCache(services),
         Library(services),

@@ -143,7 +143,7 @@ async def _spool_call(
     gateway, caller = gateway_of(http), params.get("From", "")
     known = answering.is_number(caller)
     on_call = phones_on_call(gateway.settings, utility, clock.now())
-    ours = (gateway.settings.duty_phone_shown, params.get("To", ""), *on_call)
+    ours = (gateway.portals.duty_phone(utility), params.get("To", ""), *on_call)
     facts: dict[str, Any] = {
         "utility": utility,
         "place": {"text": texts().text("incoming.place", "nb")},

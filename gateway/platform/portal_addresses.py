@@ -1,4 +1,4 @@
-"""The portal URLs of each utility, and the modules that they leave out.
+"""The portal URLs of each utility, its duty number, and the modules that it leaves out.
 
 They are cached in the gateway, so that pages with the emergency number load while the identity
 service is down.
@@ -21,7 +21,8 @@ log = logger(__name__)
 Addresses = dict[str, dict[str, str]]
 """URLs by utility and portal; empty means the default.
 
-A `training` key marks the training utility, and `modules_off` has names separated by spaces.
+`duty_phone` is the duty number, a `training` key marks the training utility, and `modules_off` has
+names separated by spaces.
 """
 _PORTALS: tuple[Portal, ...] = ("contractor", "operator")
 _FILE = TypeAdapter(Addresses)
@@ -45,6 +46,7 @@ class PortalAddresses:
             view.utility: {
                 "contractor": view.contractor_url,
                 "operator": view.operator_url,
+                "duty_phone": view.duty_phone,
                 **({"training": view.name} if view.training else {}),
                 **({"modules_off": " ".join(view.modules_off)} if view.modules_off else {}),
             }
@@ -75,6 +77,10 @@ class PortalAddresses:
         ours = settings.public_url if portal == "contractor" else settings.operator_url
         configured = settings.utility_hosts.get(utility, {}).get(portal)
         return (self._urls.get(utility, {}).get(portal) or configured or ours).rstrip("/")
+
+    def duty_phone(self, utility: str) -> str:
+        """Return a utility's latest duty number, or else the one in the settings."""
+        return self._urls.get(utility, {}).get("duty_phone") or self._settings.duty_phone_shown
 
     def is_for_training(self, utility: str) -> bool:
         """Return whether this is the training utility. Works while the identity service is down."""

@@ -71,10 +71,9 @@ class SiteContext:
 class SiteContextCache:
     """A per-process cache of each utility's `SiteContext`."""
 
-    def __init__(self, services: Services, portals: PortalAddresses, duty_phone: str) -> None:
+    def __init__(self, services: Services, portals: PortalAddresses) -> None:
         self._services = services
         self._portals = portals
-        self._duty_phone = duty_phone
         self._utilities = LastKnown(self._request_utilities, UTILITY_SECONDS, Utilities(items=[]))
         self._notices: dict[str, LastKnown[FreezeWindows]] = {}
         self._contacts: dict[str, LastKnown[ContactPoints]] = {}
@@ -131,7 +130,7 @@ class SiteContextCache:
             utility=utility,
             name=NAMELESS,
             short_name=NAMELESS,
-            duty_phone=self._duty_phone,
+            duty_phone=self._portals.duty_phone(utility),
         )
 
     async def resolve_host(self, host: str) -> tuple[Portal, str] | None:

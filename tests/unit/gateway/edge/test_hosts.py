@@ -10,6 +10,7 @@ from httpx import ASGITransport, AsyncClient
 from gateway.app import build_app, build_gateway
 from gateway.platform.portal_addresses import PortalAddresses
 from gateway.settings import GatewaySettings
+from gateway.ui.site_context import SiteContextCache
 from services.identity.contract.operations.firms import FindFirms, ListFirms
 from services.identity.contract.operations.utilities import ListUtilities
 from services.identity.contract.types.firms import FirmHits, FirmPage
@@ -136,6 +137,15 @@ async def test_new_utility_is_served_at_once_and_after_a_restart(
     after_a_restart = PortalAddresses(settings)
     assert after_a_restart.place_of(new["Host"]) == ("contractor", "sorvik")
     assert after_a_restart.url_of("contractor", "vestvik") == VESTVIK.contractor_url
+
+
+def test_a_gateway_that_restarts_in_an_outage_has_the_latest_duty_number(settings, bus):
+    changed = VESTVIK.model_copy(update={"duty_phone": "+4755500066"})
+    PortalAddresses(settings).learn(Utilities(items=[changed]))
+    restarted = build_gateway(settings, bus).part(SiteContextCache)
+
+    assert restarted.last_known("vestvik").duty_phone == "+4755500066"
+    assert restarted.last_known("unknown").duty_phone == settings.duty_phone_shown
 
 
 def test_the_deprecated_utility_hosts_setting_gives_a_utility_its_address(

@@ -3,7 +3,7 @@
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up cluster node down set-up status doctor follow backup restore test test-system test-deps coverage check docs audit bench proofs fuzz faults browsers images manual-pictures
+.PHONY: up cluster node down set-up status doctor follow backup restore test test-system test-deps coverage format check docs audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
@@ -47,7 +47,10 @@ test-deps:  ## install what test-system needs, without running it
 coverage:  ## branch coverage of the unit and storage tests
 	@$(LOCAL) coverage
 
-check:  ## ruff, mypy, the JavaScript linter, import contracts, architecture tests
+format:  ## format the Python code and the templates
+	@$(LOCAL) format
+
+check:  ## ruff, djLint, mypy, the JavaScript linter, import contracts, architecture tests
 	@$(LOCAL) check
 
 docs:  ## build the documentation site in var/site

@@ -49,6 +49,7 @@ TOOL_COMMANDS = {
     "test-deps": "install what test-system needs, without running it",
     "docs": "build the documentation site",
     "audit": "look up published advisories for the locked packages",
+    "format": "format the Python code and the templates",
     "images": "build the container images and test them",
 }
 """Development commands, available only in a checkout."""
@@ -112,7 +113,9 @@ def dependencies_of(command: str, rest: list[str]) -> Needs:
     """Return the dependency set that a command needs; for `test`, that of the tests it names."""
     if command == "proofs":
         return "proofs"
-    if command in ("test", "coverage", "faults", "check") and not names_system_tests(rest):
+    if command in ("test", "coverage", "faults", "check", "format") and not names_system_tests(
+        rest
+    ):
         return "development"
     return "system tests" if command in (*TEST_COMMANDS, "test-deps", "images") else "run"
 
@@ -179,6 +182,7 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
         "set-up": lambda: suite.set_up(data, rest),
         "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,
+        "format": suite.format_sources,
         "test-deps": lambda: 0,
         "images": trial.build_and_test,
     }

@@ -11,6 +11,7 @@ from subprocess import PIPE, STDOUT
 from deploy.local.control import Control
 from deploy.local.description import VARIABLE
 from deploy.local.failure import CannotStart
+from deploy.local.isolated_tools import program
 from deploy.local.output import echo
 from deploy.local.paths import COMMAND, PYTHON, ROOT, DataFolder
 from deploy.local.testbed import Testbed
@@ -76,17 +77,25 @@ def _environment() -> dict[str, str]:
 
 def check() -> int:
     """Run all checks, one per core, continuing after a failure. Return 1 if any failed."""
+    checks = (*CHECKS, (program("djlint"), "--check", "--quiet", "gateway"))
     run = partial(
         subprocess.run, cwd=ROOT, env=_environment(), stdout=PIPE, stderr=STDOUT, text=True
     )
     failed = []
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        for command, done in zip(CHECKS, pool.map(run, CHECKS), strict=True):
+        for command, done in zip(checks, pool.map(run, checks), strict=True):
             echo(done.stdout.rstrip())
             failed += [command] if done.returncode else []
     for check in failed:
         echo(f"failed: {' '.join(Path(word).name for word in check)}")
     return 1 if failed else 0
+
+
+def format_sources() -> int:
+    """Format the Python code and the templates."""
+    # djLint exits with 1 if it has changed a file.
+    subprocess.run([program("djlint"), "--reformat", "--quiet", "gateway"], cwd=ROOT, check=False)
+    return subprocess.run([PROGRAMS / "ruff", "format", "."], cwd=ROOT, check=False).returncode
 
 
 def set_up(data: DataFolder, rest: list[str]) -> int:

@@ -3,14 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import MutableMapping
+from collections.abc import Iterator, MutableMapping
 from typing import Any
 
 from jinja2 import Environment
 from jinja2.ext import Extension
+from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 from markupsafe import escape
 
 _CONSTANT_CALL = re.compile(r'\{\{ (t|icon)\("([\w.-]+)"\) \}\}')
+_WHITESPACE = re.compile(r"[ \n]+")
+
+
+class CollapseWhitespace(Extension):
+    """Replaces a template's own line breaks and indentation by one space. Values are unchanged."""
+
+    def filter_stream(self, stream: TokenStream) -> Iterator[Token]:
+        for token in stream:
+            is_text = token.type == TOKEN_DATA
+            yield token._replace(value=_WHITESPACE.sub(" ", token.value)) if is_text else token
 
 
 class InlineConstants(Extension):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-_NAMELESS = re.compile(r'<a href="#(?P<id>[\w-]+)" data-nameless>')
+_NAMELESS = re.compile(r'<a href="#(?P<id>[\w-]+)"\s+data-nameless>')
 _LABELS = (
     re.compile(r'<label for="(?P<id>[\w-]+)">(?P<words>.*?)</label>', re.DOTALL),
     re.compile(

@@ -10,6 +10,7 @@ from httpx import AsyncClient
 from gateway.ui.summaries import with_field_labels
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import Trades
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 
 pytestmark = pytest.mark.anyio
@@ -19,7 +20,7 @@ _LINK = re.compile(r'<li><a href="#([\w-]+)">(.*?)</a></li>')
 async def test_an_empty_form_names_every_field_to_fill_in(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
     page = (await client.post("/registrer", data={"orgnr": "", "firm.phone": "12"})).text
-    fields = dict(_LINK.findall(page))
+    fields = dict(_LINK.findall(compact(page)))
     assert fields["f-orgnr"] == "Organisasjonsnummer: Dette må fylles ut."
     assert fields["f-firm-phone"] == "Telefon: Skriv et gyldig telefonnummer."
     assert fields["f-firm-emails-post"].endswith(": Dette må fylles ut.")
@@ -29,7 +30,7 @@ async def test_an_empty_form_names_every_field_to_fill_in(client: AsyncClient, b
 
 async def test_an_emergency_says_that_its_severity_is_missing(client: AsyncClient) -> None:
     page = (await client.post("/akutt", data={"description": "Vann i gaten"})).text
-    fields = dict(_LINK.findall(page))
+    fields = dict(_LINK.findall(compact(page)))
     assert fields["f-severity"].endswith(": Dette må fylles ut.")
 
 

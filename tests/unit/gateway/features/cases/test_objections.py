@@ -12,6 +12,7 @@ from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.types.completion import UncheckedDocumentations
 from services.cases.contract.types.dialogue import Dialogue
 from services.chassis.messages import FieldError, InvalidRequest
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.features.cases.test_queue import SEEN, SIGNED, log_in
@@ -78,7 +79,7 @@ async def test_refused_form_stays_ticked_only_for_the_same_objections(
     bus.answer(AcceptNotice, REFUSAL)
     page = await staff_client.post(ACCEPT, data={"confirmed_objections": ticked}, headers=SIGNED)
     assert bus.of(AcceptNotice)[0].request.confirmed_objections == ticked.split()
-    assert (f"{BOX} checked" in page.text) == (ticked == ID)
+    assert (f"{BOX} checked" in compact(page.text)) == (ticked == ID)
 
 
 async def test_message_needs_confirming_although_opening_the_case_marked_it_as_read(

@@ -21,6 +21,7 @@ from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
 from services.cases.contract.types.handovers import Handover, Handovers
 from services.cases.contract.types.queue import QueueColumns, QueueCounts, QueueOptions
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.people import SIGRID, by_cookie
@@ -86,7 +87,9 @@ async def test_chosen_columns_are_stored_and_shown(staff_client: AsyncClient, bu
     assert bus.of(ChooseQueueColumns)[0].request.columns == ["zone"]
     bus.answer(GetQueueOptions, QueueOptions(columns=["zone"]))
     page = (await staff_client.get("/?vis=mine&sort=zone", headers=SIGNED)).text
-    assert 'aria-sort="ascending"><a id="sorter-zone" href="?vis=mine&amp;sort=-zone"' in page
+    assert 'aria-sort="ascending"><a id="sorter-zone" href="?vis=mine&amp;sort=-zone"' in compact(
+        page
+    )
     assert 'id="sorter-firm"' not in page
 
 
@@ -145,7 +148,7 @@ async def test_only_assigning_can_move_a_case_from_a_colleague(
     bus.answer(AssignCases, Handovers(items=[refused]))
     form = {"case_ids": "case-1", "had.case-1": "sara", "number.case-1": "2026/1"}
     page = (await staff_client.post("/", data={**form, "do": "take"}, headers=SIGNED)).text
-    assert "2026/1</a>: En annen behandler saken nå." in page
+    assert "2026/1</a>: En annen behandler saken nå." in compact(page)
     await staff_client.post("/", data={**form, "do": "assign", "person_id": "per"}, headers=SIGNED)
     assert [(call.request.person_id, call.request.instead_of) for call in bus.of(AssignCases)] == [
         ("sigrid", {"case-1": "none"}),

@@ -13,6 +13,7 @@ from services.cases.contract.operations.dialogue import ListMessages
 from services.cases.contract.types.case import TimelineEntry
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry
 from services.chassis import clock
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, SIGRID, by_cookie
@@ -44,7 +45,9 @@ async def test_firm_and_staff_see_later_submissions(
     for page in (firms, staffs):
         assert STOP in page
         assert '<a href="/saker/case-2">Melding, sak 2026/2</a>' in page
-        assert page.count("Svar på mangelbrev</p>") == 1, "only what answers a letter is called so"
+        assert compact(page).count("Svar på mangelbrev</p>") == 1, (
+            "only what answers a letter is called so"
+        )
 
 
 def _said(*messages: tuple[str, str]) -> Dialogue:

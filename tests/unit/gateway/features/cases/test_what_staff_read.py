@@ -29,6 +29,7 @@ from services.identity.contract.operations.firms import (
 from services.identity.contract.operations.trail import ListTrail
 from services.identity.contract.types.firms import FirmContact, FirmEmails, FirmView
 from services.identity.contract.types.registry import RegistryAnswer
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.people import KARI, REGISTRAR, SIGRID, by_cookie
@@ -186,7 +187,7 @@ async def test_approving_a_firm_with_a_register_warning_needs_confirmation(
     bus.answer(GetFirm, firm(status="waiting", registry=answer, edition="first"))
     page = (await staff_client.get("/foretak/firm-1", headers=SIGNED)).text
     before = page[: page.index('action="/foretak/firm-1/godkjenn"')]
-    assert before.rstrip().endswith('</summary><form method="post"') is warned
+    assert compact(before).rstrip().endswith('</summary><form method="post"') is warned
     assert page.count('name="edition" value="first"') == 2, "to let it in, and to turn it down"
     assert ("Godkjenn selv om registeret advarer" in page) is warned
     assert ("Navnet er et annet enn i søknaden" in page) is not warned
@@ -206,7 +207,7 @@ async def test_audit_log_names_the_user_who_logged_in(staff_client: AsyncClient,
     chain = Chain(chain="person:1", name="Rita Revisor", length=2, state="whole")
     bus.answer(ListTrail, TrailPage(items=items, chains=[chain], next=None))
     page = (await staff_client.get("/sporing", headers=SIGNED)).text
-    who = [part.split("</td>")[0] for part in page.split('data-label="Hvem">')[1:]]
+    who = [part.split("</td>")[0] for part in compact(page).split('data-label="Hvem">')[1:]]
     assert who == ["Rita Revisor", "Ukjent"]
 
 
@@ -225,7 +226,7 @@ async def test_audit_log_is_searchable_by_case_number_and_shows_labels(
     bus.answer(ListTrail, TrailPage(items=[entry], chains=[chain], next=None))
     found = await staff_client.get("/sporing", params={"case": "va-2026-1"}, headers=SIGNED)
     assert [each.request.chain for each in bus.of(ListTrail)] == ["case:case-1"]
-    assert '<dt>Foretak</dt><dd class="breaks">Fjordby Rør AS</dd>' in found.text
+    assert '<dt>Foretak</dt><dd class="breaks">Fjordby Rør AS</dd>' in compact(found.text)
     bus.answer(ListCases, CasePage(items=[]))
     unknown = await staff_client.get("/sporing", params={"case": "VA-2026-2"}, headers=SIGNED)
     assert "Vi finner ingen sak med dette nummeret." in unknown.text

@@ -15,6 +15,7 @@ from services.cases.contract.operations.zones import GetServiceArea
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.forms import CheckView, FieldProblem
 from services.cases.contract.types.zones import ServiceArea
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, by_cookie, by_token
@@ -171,7 +172,7 @@ async def test_ambiguous_address_gives_one_error_and_the_hits(
     open_draft(bus, check, unfinished={"properties": [{"address": "Stikkl"}]})
     typed = {"properties.0.address": "Stikkl"}
     page = (await client.post(STEP, data=typed, headers=by_cookie("kari"))).text
-    assert re.findall(r'<li><a href="#(f-[^"]+)">([^<]+)', page) == [
+    assert re.findall(r'<li><a href="#(f-[^"]+)">([^<]+)', compact(page)) == [
         (
             "f-properties-0-address",
             "Eiendom 1: Velg en adresse fra forslagene, eller skriv numrene selv.",
@@ -211,7 +212,7 @@ async def test_missing_cells_are_named_with_an_instruction(client: AsyncClient, 
     step = await client.post(STEP, data={"version": "1"}, headers=by_cookie("kari"))
     summary = await client.get("/saker/case-1/oppsummering", headers=by_cookie("kari"))
     for page in (step.text, summary.text):
-        assert re.findall(r'<li><a href="[^"]*#f-[^"]+">([^<]+)', page) == [
+        assert re.findall(r'<li><a href="[^"]*#f-[^"]+">([^<]+)', compact(page)) == [
             "Ledninger 1, Materiale: Velg ett av alternativene.",
             "Ledninger 1, Lengde: Skriv et tall.",
             "Graving: Velg ja eller nei.",

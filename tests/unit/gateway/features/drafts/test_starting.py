@@ -17,6 +17,7 @@ from services.cases.contract.types.catalogue import Catalogue, FieldView
 from services.cases.contract.types.overview import UsualTypes
 from services.chassis import clock
 from services.documents.contract.operations import StartUpload
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, by_cookie
@@ -58,5 +59,7 @@ async def test_every_refused_file_is_named(client: AsyncClient, bus: Bus) -> Non
     bus.answer(StartUpload, RemoteRefusal("FileTypeNotAllowed", "invalid"))
     files = [("other.files", (name, b"MZ")) for name in ("kart.exe", "plan.exe")]
     answer = await client.post("/saker/case-1/skjema/form", files=files, headers=by_cookie("kari"))
-    listed = re.findall(r'<li><a href="#f-other">Melding: (\S+) ble ikke tatt med', answer.text)
+    listed = re.findall(
+        r'<li><a href="#f-other">Melding: (\S+) ble ikke tatt med', compact(answer.text)
+    )
     assert listed == ["kart.exe", "plan.exe"]

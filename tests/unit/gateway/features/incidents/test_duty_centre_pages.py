@@ -28,6 +28,7 @@ from services.notify.contract.types.logbook import IncidentCounts
 from services.notify.contract.types.on_call import PersonOnCall, Watch
 from services.notify.contract.types.roster import Rosters, RosterView, RotationView, SwapView
 from services.notify.contract.types.shift_notes import ShiftNotes
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import SIGRID, by_cookie
 
@@ -296,7 +297,7 @@ async def test_long_escalation_plan_is_shown_in_full_with_step_errors(
     fields = {"line-0": "first", "calls-0": "yes", "minutes-0": "", "times": "1"}
     headers = by_cookie("vigdis")
     page = (await staff_client.post("/vaktplan/varsling/2", data=fields, headers=headers)).text
-    assert '<a href="#plan-2">Dette må fylles ut.' in page
+    assert '<a href="#plan-2">Dette må fylles ut.' in compact(page)
     assert 'name="line-7"' in page, "room for one more"
 
 

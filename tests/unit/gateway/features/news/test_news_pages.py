@@ -33,6 +33,7 @@ from services.notify.contract.types.deliveries import (
 )
 from services.notify.contract.types.news import NewsList, NewsReaders
 from services.notify.contract.types.preferences import MutedCase, Preferences, Wishes
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.features.public_files.test_public_files import EDITOR, file, post
 from tests.unit.gateway.people import KARI, by_cookie
@@ -101,7 +102,7 @@ async def test_recipient_count_is_shown_before_publishing(
     )
     address = "/nyheter/fagdag/publiser"
     page = (await staff_client.get(address, headers=RAVN)).text
-    form = next(each for each in FORM.findall(page) if ">Publiser<" in each)
+    form = next(each for each in FORM.findall(compact(page)) if ">Publiser<" in each)
     assert 'type="checkbox" name="professions" value="rorlegger"' in form, "ticked is sent"
     ticked = {"professions": "rorlegger", "published_at": "2031-01-15T08:00", "go": "count"}
     counted = (await staff_client.post(address, data=ticked, headers=RAVN)).text

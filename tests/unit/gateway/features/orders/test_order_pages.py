@@ -41,6 +41,7 @@ from services.cases.contract.types.zones import Zones
 from services.chassis import clock
 from services.chassis.clock import OSLO
 from services.chassis.messages import FieldError, InvalidRequest
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.people import KARI, SIGRID, by_cookie
@@ -83,7 +84,7 @@ async def week_of(client: AsyncClient, bus: Bus, *orders: OrderView) -> dict[str
     bus.answer(GetCalendar, Calendar(items=[]))
     bus.answer(ListOrders, lambda asked: Orders(items=[] if asked.status else list(orders)))
     page = (await client.get(f"/bestillinger?uke={SATURDAY}", headers=by_cookie("zone"))).text
-    rows = re.findall(r'<tr><th scope="row">(.*?)</th>(.*?)</tr>', page, re.DOTALL)
+    rows = re.findall(r'<tr><th scope="row">(.*?)</th>(.*?)</tr>', compact(page))
     return {
         " ".join(re.sub("<.*?>", " ", name).split()): re.findall(r'data-order="(.*?)"', row)
         for name, row in rows

@@ -27,6 +27,7 @@ from services.cases.contract.types.forms import CheckView
 from services.cases.fees.rules import with_vat
 from services.chassis import clock
 from tests.support.documentation import example
+from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, by_cookie
@@ -71,7 +72,7 @@ async def test_the_page_asks_scans_and_summarises_what_the_type_declares(
     assert 'name="area"' in requested
     assert 'name="photos.files.valve_number"' in requested
     assert 'name="has_overflow" value="no" checked' in folded
-    assert re.findall(r'<li data-answer="\w+">(.*?)</li>', folded) == [
+    assert re.findall(r'<li data-answer="\w+">(.*?)</li>', compact(folded)) == [
         "Har det overløp? <b>Nei</b>",
         "Deres referanse <b>P-7</b>",
     ]

@@ -48,3 +48,17 @@ def test_key_is_created_shown_once_and_revoked(
     expect(window.page.get_by_role("status").first).to_contain_text("Nøkkelen er fjernet")
     expect(window.page.get_by_role("heading", name=name)).to_have_count(0)
     assert beyond_the_edge(window.page) == 0
+
+
+def test_a_form_that_waits_for_a_code_is_not_reported_as_lost(new_client: NewWindow) -> None:
+    window = new_client(service_workers="block")
+    window.log_in(*FIRM_ADMIN, at="/min-side/sikkerhet/bekreft")
+    step_up = window.page.content()
+    window.open(PATH)
+    window.page.get_by_label("Navn").fill("Timeliste")
+    window.page.route(f"**{PATH}", lambda x: x.fulfill(body=step_up, content_type="text/html"))
+    window.press("Lag nøkkel")
+    window.page.wait_for_load_state("networkidle")
+
+    expect(window.page.get_by_role("heading", name="Bekreft at det er deg")).to_be_visible()
+    expect(window.page.locator("main")).not_to_contain_text("nettet falt ut")

@@ -191,7 +191,9 @@ def test_a_settled_appeal_is_not_shown_as_lying_with_the_appeal_body(life):
     life.forward_appeal()
     life.settle_appeal(UpholdDecision)
 
-    assert "Ligger hos klageinstansen" not in life.town.shown(f"/saker/{life.case.case_id}")
+    page = life.town.shown(f"/saker/{life.case.case_id}")
+    assert "Ligger hos klageinstansen" not in page
+    assert "Vedtaket står ved lag" in page
 
 
 def test_after_a_successful_appeal_the_case_is_not_cancelled_nor_its_new_decision_appealed(life):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 import pytest
@@ -53,6 +53,15 @@ def test_firm_is_notified_of_suspension_reinstatement_and_merger(driver: Driver)
     with begin(SYSTEM) as work:
         standing = work.session.scalars(select(FirmStanding)).one()
         assert standing.status == "merged", "it is not told of freezes any more"
+
+
+def test_a_new_firm_is_told_to_expect_an_answer_in_five_working_days(driver: Driver) -> None:
+    before_easter = datetime(2040, 3, 26, 10, tzinfo=UTC)
+    driver.later(seconds=(before_easter - clock.now()).total_seconds())
+    driver.consume(registered())
+    driver.deliver()
+
+    assert "innan 5. april 2040" in driver.post.mails[0][1].text
 
 
 def test_firm_is_notified_of_the_decision_on_its_new_name(driver: Driver) -> None:

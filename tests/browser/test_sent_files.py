@@ -111,6 +111,7 @@ def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     problem = firm.page.locator(".summary")
     expect(problem).to_contain_text("Fjern falsk.pdf. Dette er ikke en PDF-fil.")
 
+    firm.press("Flere valg")
     firm.press("Slett utkastet")
     expect(firm.page.locator("main")).to_contain_text("Det kan ikke angres.")
     firm.press("Ja, slett utkastet")

@@ -179,7 +179,7 @@ def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
 def _documentation(permit: PermitSummary, texts: BoundTexts) -> Iterator[str]:
     yield from (label[texts.language] for label in permit.documentation)
     if count := permit.conditions_to_document:
-        numbers = ", ".join(str(each) for each in range(1, count + 1))
+        numbers = f"1–{count}" if count > 1 else "1"
         yield texts("decision.document_conditions", numbers=numbers)
     if permit.optional_documentation:
         labels = ", ".join(label[texts.language] for label in permit.optional_documentation)

@@ -30,7 +30,7 @@ class Job:
 
     @property
     def has_visit(self) -> bool:
-        return any(each.kind == "order" for each in self.entries)
+        return any(map(_is_pending_visit, self.entries))
 
     @property
     def needs_firm(self) -> bool:
@@ -62,10 +62,11 @@ def jobs_of(content: StartPageContent) -> list[Job]:
     entries, tonight = without_cancelled(content.today), end_of_day(clock.today())
     tasks, recent = content.overview.next, [*content.latest, *content.shared]
     in_order: list[CaseRow | CalendarEntry] = [
-        *(each for each in entries if each.kind == "order"),
+        *(each for each in entries if _is_pending_visit(each)),
         *(each for each in tasks if each.due_at and each.due_at <= tonight),
         *(each for each in entries if each.kind != "order"),
         *tasks,
+        *(each for each in entries if each.kind == "order" and not _is_pending_visit(each)),
         *content.started,
         *sorted(recent, key=lambda each: not each.news),
     ]
@@ -76,6 +77,10 @@ def jobs_of(content: StartPageContent) -> list[Job]:
         else:
             jobs.setdefault(each.case.case_id, Job()).entries.append(each)
     return [job for at, job in enumerate(jobs.values()) if at < MAX_ROWS or job.has_visit]
+
+
+def _is_pending_visit(entry: CalendarEntry) -> bool:
+    return entry.kind == "order" and entry.status != "done"
 
 
 def _values(content: StartPageContent) -> dict[str, Any]:

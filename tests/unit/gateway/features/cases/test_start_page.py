@@ -82,7 +82,10 @@ def test_each_case_is_listed_once_and_the_most_urgent_first() -> None:
     late = case("late", tasks=["deficiency"], due_at=end_of_day(SATURDAY))
     content = StartPageContent(
         overview=Overview(ours=0, theirs=0, drafts=0, unread=0, next=[late, later]),
-        today=[visit | {"case": {"case_id": "visit", "number": "1"}}],
+        today=[
+            visit | {"case": {"case_id": "started", "number": "2"}, "status": "done"},
+            visit | {"case": {"case_id": "visit", "number": "1"}},
+        ],
         started=[case("visit"), case("started")],
         latest=[case("old"), later, case("news", news=True)],
         usual_types={"items": []},

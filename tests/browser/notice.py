@@ -54,6 +54,8 @@ def fill_work(page: Page) -> None:
 
 
 def fill_parties(page: Page) -> None:
+    for prefilled in page.locator(".known-answers > summary").all():
+        prefilled.press("Enter")
     page.fill("[name=responsible_name]", "Ada Rørvik")
     choose(page, "qualification", "adk_plumber")
     page.fill("[name=adk1_number]", "ADK1-12345")

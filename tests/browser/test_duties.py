@@ -38,7 +38,7 @@ def test_yearly_report_is_filed_after_the_case_is_closed(
     if scripts:
         page.context.add_init_script(path=AXE)
     firm.log_in(*FIRM_ADMIN, at="/saker")
-    page.click("main .figures a[href='/plikter']")
+    page.click("main .other-lists a[href='/plikter']")
     expect(page.locator("h1")).to_have_text("Plikter")
     page.locator(f"a[href*='{closed}']").click()
     expect(page.locator("h1")).to_have_text(REPORT)

@@ -36,6 +36,9 @@ class Keyboard:
 
     page: Page
 
+    def locator(self, selector: str) -> Locator:
+        return self.page.locator(selector)
+
     def focus(self, control: Locator) -> None:
         press_by_keyboard(control, "Shift")
         self.page.wait_for_function(IS_USABLE)

@@ -39,6 +39,7 @@ def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
 
     decide(new_client, caseworker, case_id)
     firm.open(f"/saker/{case_id}")
+    firm.press("Flere valg")
     firm.press("Klag på vedtaket")
     firm.page.click('form[action$="/klage"] [type=submit]')
     expect(firm.page.get_by_role("alert")).to_be_visible()

@@ -22,8 +22,8 @@ def test_firm_filters_its_list_saves_the_view_and_exports_it(
     page = firm.page
     notice.begin(firm)
     firm.open("/saker")
-    expect(page.locator("#saksliste .figures")).to_contain_text("utkast")
-    firm.press("Alle saker")
+    expect(page.locator("#i-dag .other-lists")).to_contain_text("Utkast")
+    page.get_by_role("link", name="Alle saker").click()
     page.click(".filtering > summary")
     page.select_option("[name=status]", "draft")
     page.select_option("[name=type]", "RORM")

@@ -69,6 +69,7 @@ def test_two_tabs_in_different_steps_do_not_disturb_each_other(new_client: NewWi
     _at(other, case_id, "parties")
     firm.page.fill(FIELD, "Fra den ene fanen")
     _saved(firm)
+    other.reveal("[name=responsible_name]")
     other.page.fill("[name=responsible_name]", "Fra den andre")
     _saved(other)
     firm.page.fill(FIELD, "Fra den ene fanen igjen")

@@ -51,7 +51,7 @@ def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman
 
     move(zone, order, "14:40", "15:00")
     moved = phones.next_to(mobile, seen, holding="Ny tid for stengingen: Grøftebråtet")["body"]
-    assert "fra kl. 14:40" in moved
+    assert "kl. 14:40. Vi vet ennå ikke når det er tilbake" in moved, "no turn-on is ordered"
 
     duty = new_client("operator", viewport={"width": 390, "height": 664})  # less the browser's bars
     duty.log_in(*STAFF["duty"], at=f"/hendelser/{leak_beside(testbed, trench)}")

@@ -144,7 +144,7 @@
   }
 }
 // The closing never has a page to itself: the last block that is more than a note goes with it.
-#let last = sheet.body.len() - 1 - sheet.body.rev().position(one => one.kind != "note")
+#let last = range(sheet.body.len()).rev().find(at => sheet.body.at(at).kind != "note")
 #for (at, one) in sheet.body.enumerate() {
   if at == last and one.kind != "framed" { block(sticky: true, width: 100%, show-block(one)) } else { show-block(one) }
 }

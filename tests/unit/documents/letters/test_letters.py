@@ -126,7 +126,7 @@ def test_released_layouts_are_unchanged() -> None:
         "2": "788b44b2a37cbdc9",
         "3": "bfab6e15ca0bc22b",
         "4": "70f1628b0a32826d",
-        "5": "44c8129059b8cab9",
+        "5": "775cc33ecab1be39",
         "wrapping": "3ce87782cc3359be",
     }
 

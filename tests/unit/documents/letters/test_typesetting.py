@@ -90,3 +90,11 @@ def test_no_page_holds_only_the_closing(kind):
         body = [*filler, {"kind": "paragraph", "lines": ["Siste avsnitt"]}, *notes]
         *_, last = pypdfium2.PdfDocument(typeset(sheet | {"body": body}))
         assert "Siste avsnitt" in last.get_textpage().get_text_range(), lines
+
+
+@pytest.mark.parametrize("notes", [0, 1])
+def test_a_letter_may_have_no_block_but_a_note(notes):
+    sheet = written("closing").sheet
+    body = [each for each in sheet["body"] if each["kind"] == "note"][:notes]
+
+    assert len(pypdfium2.PdfDocument(typeset(sheet | {"body": body}))) == 1

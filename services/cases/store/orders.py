@@ -132,15 +132,13 @@ def _changed_at(order: type[WorkOrder]) -> ColumnElement[datetime]:
 
 
 def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
-    """Match completed shut-offs with no open or later turn-on order; the SQL equivalent of
-    `domain.water.Water`.
-    """
+    """Match completed shut-offs with no later turn-on, and no open one that has a time."""
     on = aliased(WorkOrder)
     done_since = and_(on.status == "done", _changed_at(on) > _changed_at(WorkOrder))
     turned_on = select(on.id).where(
         on.case_id == WorkOrder.case_id,
         on.kind == "turn_on",
-        or_(on.status.in_(OPEN), done_since),
+        or_(and_(on.status.in_(OPEN), on.status != "postponed"), done_since),
     )
     return and_(
         WorkOrder.kind == "shut_off",

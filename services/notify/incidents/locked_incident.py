@@ -15,7 +15,7 @@ from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.pager import cancel_calls
 from services.notify.incidents.reporters import notify_reporters
-from services.notify.incidents.store import incident_log, incidents
+from services.notify.incidents.store import incidents
 from services.notify.incidents.views import view
 
 
@@ -130,12 +130,6 @@ class LockedIncident:
             reference=row.reference, what=what, state=row.state, by=name, at=at
         )
         work.emit(changed, utility=row.utility)
-
-    def is_water_off(self) -> bool:
-        """Return whether the crew has shut off the water and not yet turned it on again."""
-        session, reference = self.work.session, self.row.reference
-        parts = incidents.parts_of(session, [reference]).get(reference, ())
-        return incident_log.is_water_off(session, [reference, *(each.reference for each in parts)])
 
     def view(self) -> IncidentRow:
         """Return the incident as a row of the duty centre's list."""

@@ -21,6 +21,7 @@ from services.notify.contract.types.incidents import (
 )
 from services.notify.contract.types.logbook import LoggedIncident
 from services.notify.directory import store as contacts
+from services.notify.incidents import water
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.rules.transitions import next_step, open_steps
 from services.notify.incidents.store import incident_list, incident_log, incidents
@@ -112,9 +113,7 @@ def whole_view(session: Session, incident: Incident, *, reader: str, at: datetim
             for each in colleagues
             if each.person_id not in (reader, incident.acknowledged_by_id)
         ],
-        is_water_off=incident_log.is_water_off(
-            session, [each.reference for each in (incident, *parts)]
-        ),
+        is_water_off=bool(water.off_according_to(session, incident, at)),
         steps=open_steps(incident.state),
         next_step=next_step(incident.state),
         log=_log(session, (incident, *parts)),

@@ -69,6 +69,17 @@ def about_incidents(session: Session, references: Sequence[str], at: datetime) -
     return [(row[0], row[1]) for row in session.execute(newest)]
 
 
+def closures_of_incidents(session: Session, utility: str, at: datetime) -> Sequence[PublicNotice]:
+    """Return the incidents' notices that are in effect and say that the water is off."""
+    found = select(PublicNotice).where(
+        PublicNotice.utility == utility,
+        PublicNotice.incident.is_not(None),
+        PublicNotice.kind == "acute_closure",
+        _holds(at),
+    )
+    return session.scalars(found).all()
+
+
 def unreleased(session: Session, kinds: Collection[str], before: datetime) -> list[PublicNotice]:
     """Lock and return the drafts of these kinds that were last edited before `before`."""
     waiting = select(PublicNotice).where(

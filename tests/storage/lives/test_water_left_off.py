@@ -2,20 +2,24 @@
 
 import pytest
 
+from gateway.platform.rpc import RemoteRefusal
 from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
 from services.notify.contract.operations.handling import RecordStep
+from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.public_notices import (
+    PublishPublicNotice,
+    WritePublicNotice,
+)
 from services.notify.contract.operations.reporting import WriteDownReport
 
 PAGES = ("/hendelser", "/tavle", "/dagens-jobber", "/bestillinger")
 
 
 def closed(life, water):
-    report = {"description": "Brudd", "severity": 3, "reporter": {"name": "Kari", "phone": ""}}
-    written = life.call("staff", WriteDownReport(place={"address": "Kaien 2"}, **report))
-    on = {"reference": written.reference}
+    on = {"reference": reported(life)}
     life.call("staff", RecordStep(**on, step="shut_off"))
     life.call("staff", ResolveIncident(**on, water=water, note="Stengt"))
-    return written.reference
+    return on["reference"]
 
 
 def listing(life):
@@ -35,3 +39,65 @@ def test_turning_it_on_ends_the_listing_also_after_reopening(life):
 
     assert listing(life) == []
     assert life.call("staff", ReopenIncident(reference=reference)).state == "water_on"
+
+
+def reported(life, water_off="no"):
+    report = {"description": "Brudd", "severity": 3, "reporter": {"name": "Kari", "phone": ""}}
+    written = WriteDownReport(place={"address": "Kaien 2"}, water_off=water_off, **report)
+    return life.call("staff", written).reference
+
+
+def announced(life, reference):
+    notice = WritePublicNotice(kind="acute_closure", area="Havna", incident=reference)
+    draft = life.call("staff", notice)
+    publish(life, draft)
+    return draft
+
+
+def publish(life, draft):
+    life.call("staff", PublishPublicNotice(notice_id=draft.notice_id, revision=draft.desk.revision))
+
+
+@pytest.mark.parametrize("source", ["yes", "partly", "notice"])
+def test_closing_asks_about_water_that_is_off_although_no_step_says_so(life, source):
+    reference = reported(life, "no" if source == "notice" else source)
+    if source == "notice":
+        announced(life, reference)
+    close = {"reference": reference, "note": "Stengt", "check_water": True}
+    assert "Nei, det skal være stengt" in life.town.shown(f"/hendelser/{reference}")
+    with pytest.raises(RemoteRefusal):
+        life.call("staff", ResolveIncident(**close))
+    life.call("staff", ResolveIncident(**close, water="stays_off"))
+
+    assert listing(life) == [*PAGES]
+
+
+def test_a_program_may_close_an_incident_whose_report_says_that_the_water_is_off(life):
+    closing = ResolveIncident(reference=reported(life, "yes"), note="Ferdig")
+
+    assert life.call("staff", closing).state == "resolved"
+
+
+def test_the_place_stays_listed_until_its_notice_says_that_the_water_is_back(life):
+    reference = reported(life)
+    notice = announced(life, reference)
+    life.call("staff", ResolveIncident(reference=reference, water="stays_off", note="Stengt"))
+    reminder = "Meld at vannet er tilbake"
+    assert reminder not in life.town.shown(f"/hendelser?lukket={reference}")
+    life.town.post(f"/vannet-er-pa/{reference}", {})
+    assert all(reminder in life.town.shown(path) for path in ("/hendelser", "/dagens-jobber"))
+    assert "/tavle" not in listing(life)
+
+    back = WritePublicNotice(kind="water_back", area="Havna", follows=notice.notice_id)
+    publish(life, life.call("staff", back))
+    assert listing(life) == []
+
+
+def test_an_incidents_notice_starts_when_the_water_was_shut_off(life):
+    reference = reported(life)
+    life.call("staff", RecordStep(reference=reference, step="shut_off"))
+    logged = life.call("staff", GetIncident(reference=reference)).log
+
+    (step,) = (each for each in logged if each.kind == "shut_off")
+
+    assert announced(life, reference).starts_at == step.at

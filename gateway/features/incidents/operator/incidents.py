@@ -14,13 +14,12 @@ from gateway.ui.period import Period
 from gateway.ui.routes import operator_pages
 from gateway.ui.water_left_off import places_left_off
 from services.notify.contract.operations.closing import ResolveSource
-from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.incidents import ListIncidents
 from services.notify.contract.operations.logbook import CountIncidents
 from services.notify.contract.operations.public_notices import ListPublicNotices
 from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
 from services.notify.contract.operations.water_left_off import RecordWaterOn
 from services.notify.contract.references import is_reference
-from services.notify.contract.types.incidents import IncidentNotice
 from services.notify.contract.types.public_notices import PublicNoticeView
 
 router = operator_pages()
@@ -45,7 +44,6 @@ async def show_incidents(
         return fragment(request, caller, "operator/parts/incident_list.html", **values)
     values["notes"] = (await caller.call(ListShiftNotes())).items
     values["unreleased"] = await _unreleased(caller)
-    values["still_told"] = await _active_notices(caller, values["closed_now"])
     return await page(request, caller, "operator/incidents.html", **values)
 
 
@@ -55,12 +53,6 @@ async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
     drafts = await or_none(caller.call(request))
     found = drafts.items if drafts else []
     return [each for each in found if each.desk and each.desk.two_persons]
-
-
-async def _active_notices(caller: Caller, reference: str) -> list[IncidentNotice]:
-    """Return the public notices that are still active for a just-closed incident."""
-    closed = await or_none(caller.call(GetIncident(reference=reference))) if reference else None
-    return [each for each in closed.notices if each.holds and each.may_end] if closed else []
 
 
 @router.get("/vaktstatistikk")

@@ -80,8 +80,8 @@ class ListOrders(Query[Orders]):
     zone: str = Field(default="", max_length=40)
     status: list[OrderStatus] = []
     water_off: bool = False
-    """Whether to list only shut-offs of the last 30 days that have no order to turn the water back
-    on.
+    """Whether to list only shut-offs of the last 30 days whose turn-on is not ordered, or is
+    postponed.
     """
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=100)

@@ -13,13 +13,15 @@ from services.notify.contract.types.incidents import ClosedIncidents, IncidentCa
 class ResolveIncident(Command[IncidentRow]):
     """Close an incident, recording its cause and what was done.
 
-    `water` is required if the water was shut off and has not been turned on again.
+    `water` is required if the water was shut off and has not been turned on again. With
+    `check_water`, it is also required if only the report or a public notice says that it is off.
     """
 
     access = staff("duty_officer")
 
     reference: str
     water: Literal["on", "stays_off"] | None = None
+    check_water: bool = False
     cause: IncidentCause = "unknown"
     note: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 

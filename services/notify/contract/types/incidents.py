@@ -54,6 +54,7 @@ LogKind = (
         "documentation",
         "join",
         "part",
+        "leave_off",
         "resolve",
         "reopen",
     ]
@@ -131,15 +132,17 @@ class Incidents(Message):
 
 
 class PlaceLeftOff(Message):
-    """A place where the water was off when its incident was closed."""
+    """The place of a closed incident, where the water is off or a public notice says so."""
 
     reference: str
     place: str
     closed_at: datetime
+    outdated_notice: str | None = None
+    """Set if the water is on: the id of the notice that still says that it is off."""
 
 
 class PlacesLeftOff(Message):
-    """Up to 200 places without water, the most recently closed first."""
+    """Up to 200 places without water, the most recently closed first, then the outdated notices."""
 
     items: list[PlaceLeftOff]
 

@@ -21,6 +21,7 @@ from services.notify.contract.operations.closing import (
     ResolveSource,
 )
 from services.notify.contract.types.incidents import ClosedIncidents, IncidentFacts, IncidentRow
+from services.notify.incidents import water
 from services.notify.incidents.locked_incident import LockedIncident, find_incident, write_log
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import cancel_calls
@@ -41,8 +42,7 @@ def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
     incident = LockedIncident.load(work, request.reference)
     row = incident.row
     if row.state != "resolved":
-        if incident.is_water_off():
-            _settle_water(incident, request)
+        _settle_water(incident, request)
         _close(work, row, request)
         work.session.refresh(row)
         work.emit(IncidentResolved(reference=row.reference, by=work.actor.name, at=work.now))
@@ -58,11 +58,16 @@ def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
 
 
 def _settle_water(incident: LockedIncident, request: ResolveIncident) -> None:
-    if request.water is None:
-        raise InvalidRequest(errors=[FieldError(field="water", code="water_still_off")])
+    source = water.off_according_to(incident.work.session, incident.row, incident.work.now)
+    if source is None:
+        return
     if request.water == "on":
         incident.row.state = "water_on"
         incident.note("turn_on")
+    elif request.water == "stays_off":
+        incident.note("leave_off")
+    elif source == "log" or (request.check_water and request.cause != "false_report"):
+        raise InvalidRequest(errors=[FieldError(field="water", code="water_still_off")])
 
 
 def _close(

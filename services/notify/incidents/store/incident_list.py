@@ -9,6 +9,7 @@ from sqlalchemy.dialects.postgresql import distinct_on
 from sqlalchemy.orm import Session
 
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
+from services.notify.incidents.store.incident_log import WATER_KINDS
 from services.notify.incidents.store.incidents import IS_BATCHED, OPEN
 
 MAX_LISTED = 200
@@ -51,12 +52,12 @@ def count_unresolved(session: Session, utility: str) -> dict[str, int]:
 
 
 def with_water_left_off(session: Session, utility: str) -> Sequence[Incident]:
-    """Return the closed incidents whose latest water step, also of a merged one, is a shut-off."""
+    """Return the closed incidents whose log, with those of merged ones, leaves the water off."""
     whole = func.coalesce(Incident.part_of, Incident.reference)
     latest = (
         select(whole.label("reference"), IncidentEntry.kind)
         .join(IncidentEntry, IncidentEntry.reference == Incident.reference)
-        .where(Incident.utility == utility, IncidentEntry.kind.in_(["shut_off", "turn_on"]))
+        .where(Incident.utility == utility, IncidentEntry.kind.in_(WATER_KINDS))
         .ext(distinct_on(whole))
         .order_by(whole, IncidentEntry.at.desc(), IncidentEntry.id.desc())
         .subquery()
@@ -64,7 +65,7 @@ def with_water_left_off(session: Session, utility: str) -> Sequence[Incident]:
     return session.scalars(
         select(Incident)
         .join(latest, latest.c.reference == Incident.reference)
-        .where(latest.c.kind == "shut_off", Incident.state == "resolved")
+        .where(latest.c.kind != "turn_on", Incident.state == "resolved")
         .order_by(Incident.resolved_at.desc())
         .limit(MAX_LISTED)
     ).all()

@@ -17,6 +17,7 @@ from services.notify.incidents.model.incidents import Incident, IncidentEntry
 
 PAGES = ("incident_page", "incidents_gathered", "test_alarm", "test_alarm_untaken")
 """The message keys of pages to the person on call. Handover requests are logged separately."""
+WATER_KINDS = ("shut_off", "leave_off", "turn_on")
 
 
 @dataclass(frozen=True)
@@ -59,16 +60,14 @@ def count_refused_photos(session: Session, reference: str, by: str) -> int:
     return session.scalar(refused) or 0
 
 
-def is_water_off(session: Session, references: Collection[str]) -> bool:
-    """Return whether the latest water step in these incidents' logs is a shut-off."""
-    steps = (
-        select(IncidentEntry.kind)
-        .where(
-            IncidentEntry.reference.in_(references), IncidentEntry.kind.in_(["shut_off", "turn_on"])
-        )
+def latest_water_entry(session: Session, references: Collection[str]) -> IncidentEntry | None:
+    """Return the latest entry in these incidents' logs that says whether the water is off."""
+    entries = (
+        select(IncidentEntry)
+        .where(IncidentEntry.reference.in_(references), IncidentEntry.kind.in_(WATER_KINDS))
         .order_by(IncidentEntry.at.desc(), IncidentEntry.id.desc())
     )
-    return session.scalar(steps.limit(1)) == "shut_off"
+    return session.scalar(entries.limit(1))
 
 
 def logged_pages(session: Session, incident: Incident) -> list[LoggedPage]:

@@ -30,7 +30,9 @@ from services.notify.contract.types.public_notices import (
     PublicNoticeView,
 )
 from services.notify.directory.rules import may_write_notices
+from services.notify.incidents import water
 from services.notify.incidents.locked_incident import find_incident
+from services.notify.incidents.model.incidents import Incident
 from services.notify.public_notices import alerts, approval, store
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES, fits, follow_ups, times
@@ -97,8 +99,12 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     before = _published(work, draft.follows).kind if draft.follows else None
     if not fits(request.kind, before, correction=draft.correction):
         raise PublicNoticeMisplaced
+    start = request.starts_at
+    incident = work.session.get(Incident, draft.incident) if draft.incident else None
+    if incident and start is None and request.kind == "acute_closure":
+        start = water.shut_off_at(work.session, incident)
     starts_at, ends_at = times(
-        request.kind, request.starts_at, request.ends_at, work.now, of_order=bool(draft.order_id)
+        request.kind, start, request.ends_at, work.now, of_order=bool(draft.order_id)
     )
     words = words_for(work, request.kind, request.area, starts_at, ends_at)
     draft.kind, draft.area, draft.starts_at, draft.ends_at = (

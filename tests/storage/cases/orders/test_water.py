@@ -101,6 +101,15 @@ def test_leaving_the_water_off_needs_confirmation(driver: Driver, approved: Case
     assert driver.request(dry, ZONE).items == []
 
 
+def test_the_water_is_listed_as_off_while_its_turn_on_is_postponed(driver, approved):
+    shut_off(driver, approved)
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    driver.request(AcceptOrder(order_id=on.order_id), ZONE)
+    driver.request(PostponeOrder(order_id=on.order_id, reason="Frost"), ZONE)
+
+    assert len(driver.request(ListOrders(water_off=True), ZONE).items) == 1
+
+
 def test_firm_that_cancels_a_turn_on_must_say_who_turns_the_water_on(
     driver: Driver, approved: CaseView
 ) -> None:

@@ -68,6 +68,7 @@ incident:
     shut_off: Water off
     start_repair: Repair started
     turn_on: Water back on
+    leave_off: Water left off
     flush: Flushing and sampling
     note: Note
     tell_public: Public notice published
@@ -116,7 +117,7 @@ incident:
   notice_holds: Current
   notice_over: No longer applies
   notice_draft: Not published
-  still_told: This public notice is still showing.
+  still_told: The incident is closed, but the public notice still says that the water is off.
   tell_water_back: Announce that the water is back on
   see_order: View order
   save: Save

@@ -68,6 +68,7 @@ incident:
     shut_off: Vannet stengt
     start_repair: Reparasjon startet
     turn_on: Vannet på igjen
+    leave_off: Vannet blir stående stengt
     flush: Spyling og prøver
     note: Notat
     tell_public: Driftsmelding publisert
@@ -116,7 +117,7 @@ incident:
   notice_holds: Gjelder nå
   notice_over: Gjelder ikke lenger
   notice_draft: Ikke publisert
-  still_told: Folk leser fortsatt denne driftsmeldingen.
+  still_told: Hendelsen er lukket, men driftsmeldingen sier fortsatt at vannet er stengt.
   tell_water_back: Meld at vannet er tilbake
   see_order: Se bestillingen
   save: Lagre

@@ -68,6 +68,7 @@ incident:
     shut_off: Vatnet stengt
     start_repair: Reparasjon starta
     turn_on: Vatnet på att
+    leave_off: Vatnet blir ståande stengt
     flush: Spyling og prøver
     note: Notat
     tell_public: Driftsmelding publisert
@@ -116,7 +117,7 @@ incident:
   notice_holds: Gjeld no
   notice_over: Gjeld ikkje lenger
   notice_draft: Ikkje publisert
-  still_told: Folk les framleis denne driftsmeldinga.
+  still_told: Hendinga er lukka, men driftsmeldinga seier framleis at vatnet er stengt.
   tell_water_back: Meld at vatnet er tilbake
   see_order: Sjå bestillinga
   save: Lagre

@@ -58,7 +58,7 @@ orders:
   waiting_none: No orders are waiting.
   week_none: No orders this week.
   water_off: The water is off here
-  water_off_help: There is no order to turn it back on. Arrange this with the firm.
+  water_off_help: No time is set for turning it back on. Arrange this with the firm.
   reject_anyway: Reject anyway
   complete_anyway: The work was done early
   turn_on_follows: The turn-on is confirmed and moved with the shut-off. If it is still waiting afterwards, open it.

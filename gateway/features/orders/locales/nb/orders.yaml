@@ -58,7 +58,7 @@ orders:
   waiting_none: Ingen bestillinger venter.
   week_none: Ingen bestillinger denne uken.
   water_off: Vannet er stengt her
-  water_off_help: Ingen har bestilt at det skal på igjen. Avtal det med foretaket.
+  water_off_help: Det er ikke avtalt når det skal på igjen. Avtal det med foretaket.
   reject_anyway: Avvis likevel
   complete_anyway: Arbeidet er utført før tiden
   turn_on_follows: Påsettingen bekreftes og flyttes sammen med stengingen. Står den fortsatt og venter etterpå, må du åpne den.

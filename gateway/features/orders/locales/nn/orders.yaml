@@ -58,7 +58,7 @@ orders:
   waiting_none: Ingen bestillingar ventar.
   week_none: Ingen bestillingar denne veka.
   water_off: Vatnet er stengt her
-  water_off_help: Ingen har bestilt at det skal på att. Avtal det med føretaket.
+  water_off_help: Det er ikkje avtalt når det skal på att. Avtal det med føretaket.
   reject_anyway: Avvis likevel
   complete_anyway: Arbeidet er utført før tida
   turn_on_follows: Påsetjinga blir stadfesta og flytta saman med stenginga. Står ho framleis og ventar etterpå, må du opne henne.

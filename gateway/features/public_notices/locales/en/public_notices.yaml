@@ -36,7 +36,7 @@ notice_desk:
   area_help: Streets or areas, using the names people know. Up to 200 characters.
   draw: Draw the area on a map
   starts: From
-  starts_help: Leave blank if it applies now. A planned shut-off needs both a start and an end time.
+  starts_help: Leave blank if it applies from now, or from the incident's shut-off. A planned shut-off needs both a start and an end time.
   colleagues_are_told: For a boil-water notice, colleagues who can release it are notified immediately.
   ends: Until
   ends_help: Leave blank if you do not know.

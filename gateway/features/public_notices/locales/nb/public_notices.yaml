@@ -36,7 +36,7 @@ notice_desk:
   area_help: Gater eller områder, slik folk kjenner dem. Høyst 200 tegn.
   draw: Tegn området på et kart
   starts: Fra
-  starts_help: La stå tomt hvis det gjelder fra nå. En planlagt stenging må ha begge tidene.
+  starts_help: La stå tomt hvis det gjelder fra nå, eller fra da vannet ble stengt i hendelsen. En planlagt stenging må ha begge tidene.
   colleagues_are_told: Gjelder det et kokevarsel, får kollegaene som kan frigi det, beskjed med en gang.
   ends: Til
   ends_help: La stå tomt hvis du ikke vet.

@@ -36,7 +36,7 @@ notice_desk:
   area_help: Gater eller område, slik folk kjenner dei. Høgst 200 teikn.
   draw: Teikn området på eit kart
   starts: Frå
-  starts_help: La stå tomt om det gjeld frå no. Ei planlagd stenging må ha begge tidene.
+  starts_help: La stå tomt om det gjeld frå no, eller frå då vatnet vart stengt i hendinga. Ei planlagd stenging må ha begge tidene.
   colleagues_are_told: Gjeld det eit kokevarsel, får kollegaene som kan frigi det, beskjed med ein gong.
   ends: Til
   ends_help: Lat stå tomt om du ikkje veit.

@@ -14,8 +14,11 @@ from services.chassis.messages import FieldError
 Form = dict[str, Any]
 
 
-def apply(case_type: CaseType, form: Form, values: Form) -> Form:
-    """Return the form with the changes. Raises InvalidForm, also if they leave it incomplete."""
+def apply(case_type: CaseType, form: Form, values: Form, *, has_files: bool) -> Form:
+    """Return the form with the changes.
+
+    Raises InvalidForm, also if they leave it incomplete, or call for a file in an answer with none.
+    """
     if not values:
         return form
     fields = case_type.fields
@@ -27,12 +30,16 @@ def apply(case_type: CaseType, form: Form, values: Form) -> Form:
         raise _invalid(invalid.errors) from None
     changed = {name: value for name, value in (form | given).items() if value is not None}
     known = {(each.field, each.code) for each in case_type.find_problems(form)}
-    caused = [
-        FieldError(field=each.field, code=each.code)
-        for each in case_type.find_problems(changed)
-        if (each.field, each.code) not in known
-        and fields[each.field.partition(".")[0]].is_correctable
-    ]
+    caused = []
+    for each in case_type.find_problems(changed):
+        field = fields[each.field.partition(".")[0]]
+        if (each.field, each.code) in known:
+            continue
+        if field.is_correctable:
+            caused.append(FieldError(field=each.field, code=each.code))
+        elif field.type == "attachment" and not has_files:
+            facts = {"attachment": field.label["nb"]}
+            caused.append(FieldError(field=next(iter(values)), code="needs_file", facts=facts))
     if caused:
         raise _invalid(caused)
     return changed

@@ -147,6 +147,8 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
         each for each in request.taken if each.document_id in added
     ]
     row.text = request.text or ("" if item.status == "returned" else row.text)
+    if item.status == "returned":
+        row.checked_by = None
     row.status, row.reason = "delivered", ""
     row.delivered_at, row.delivered_by = work.now, _actor(work)
     facts = {"label": item.label, "document_ids": request.document_ids}
@@ -171,14 +173,14 @@ def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
     """Withdraw a file delivered by mistake; it remains among the case's documents.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, NoSuchItem, and ActionNotOpen if the item has
-    been checked or the whole documentation has been submitted.
+    been checked, or if the file is its only one and the whole documentation has been submitted.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("deliver_item")
     item = _find(case, request.item)
     if request.document_id not in item.document_ids:
         raise NoSuchItem
-    if not item.is_unseen or case.context.documentation_sent:
+    if not item.allows_take_back(is_submitted=case.context.documentation_sent):
         raise ActionNotOpen(action="deliver_item", status=case.row.status, reason="looked_at")
     completion.remove_file(work.session, case.row.id, request.document_id)
     case.note("take_back_file", {"label": item.label})

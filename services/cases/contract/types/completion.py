@@ -107,11 +107,16 @@ class ChecklistItem(Message):
     """The utility's reason for returning or waiving the item."""
     checked_at: datetime | None = None
     checked_by: PersonRef | None = None
+    """None again once a returned item has been replaced, while `checked_at` remains."""
 
     @property
     def is_unseen(self) -> bool:
         """Whether the item is delivered but not yet reviewed by the utility."""
-        return self.status == "delivered" and self.checked_at is None
+        return self.status == "delivered" and self.checked_by is None
+
+    def allows_take_back(self, *, is_submitted: bool) -> bool:
+        """Whether the firm may withdraw a file. Submitted documentation must stay complete."""
+        return self.is_unseen and (not is_submitted or len(self.document_ids) > 1)
 
 
 class Checklist(Message):
@@ -125,9 +130,11 @@ class Checklist(Message):
 
     @property
     def owed(self) -> list[ChecklistItem]:
-        """The required items that the firm must still deliver or correct."""
+        """The required items that are missing, and all those that the firm must correct."""
         return [
-            each for each in self.items if each.required and each.status in {"missing", "returned"}
+            each
+            for each in self.items
+            if each.status == "returned" or (each.required and each.status == "missing")
         ]
 
 

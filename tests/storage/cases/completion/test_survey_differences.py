@@ -12,6 +12,7 @@ from services.cases.contract.operations.completion import (
     ApproveDocumentation,
     CheckItem,
     DeliverCompletion,
+    DeliverFinalDocumentation,
     DeliverItem,
     ListUncheckedDocumentation,
     TakeBackFile,
@@ -140,3 +141,31 @@ def test_survey_from_before_the_upgrade_is_compared(driver: Driver, case: CaseVi
     driver.run_task("request_survey_comparisons")
     answer(driver, "route")
     assert (kinds(driver, case), kinds(driver, without_survey)) == (["survey_differs"], [])
+
+
+def test_a_returned_survey_is_owed_and_its_wrong_replacement_can_be_withdrawn(
+    driver: Driver, case: CaseView
+) -> None:
+    on = {"case_id": case.case_id, "item": "survey"}
+    deliver_survey(driver, case)
+    returned = driver.request(CheckItem(**on, approved=False, reason="Feil høyde"), CASEWORKER)
+    assert "survey" in [each.item for each in returned.owed], "although it is optional"
+    wrong, right = deliver_survey(driver, case), deliver_survey(driver, case)
+    driver.request(TakeBackFile(**on, document_id=wrong), FIRM)
+
+    assert driver.published(REQUESTED)[-1]["document_ids"] == [right]
+
+
+def test_a_submitted_file_can_be_withdrawn_only_if_another_remains(
+    driver: Driver, case: CaseView
+) -> None:
+    wrong = deliver_survey(driver, case)
+    for item in driver.request(DeliverCompletion(case_id=case.case_id), FIRM).checklist.owed:
+        driver.request(DeliverItem(case_id=case.case_id, item=item.item, text="Levert"), FIRM)
+    driver.request(DeliverFinalDocumentation(case_id=case.case_id), FIRM)
+    take_back = TakeBackFile(case_id=case.case_id, item="survey", document_id=wrong)
+    assert driver.refused(take_back, FIRM).facts["reason"] == "looked_at"
+    right = deliver_survey(driver, case)
+    driver.request(take_back, FIRM)
+
+    assert driver.published(REQUESTED)[-1]["document_ids"] == [right]

@@ -70,6 +70,7 @@ refusal_detail:
   OrderMoved: The new time is shown at the top. Check it and choose again.
   OrderTooLate: Choose one of the days below.
 field:
+  needs_file: "The change requires the attachment \"{attachment}\". Attach it to your answer to one of the items."
   water_still_off: Select whether the water is back on.
   water_stays_off: The water is shut off here, and no one else is due to turn it on. Enter what has been agreed, and tick the box to reject the order anyway.
   no_time_chosen: Choose a time slot.

@@ -70,6 +70,7 @@ refusal_detail:
   OrderMoved: Den nye tiden står øverst. Se over den, og velg på nytt.
   OrderTooLate: Velg en av dagene nedenfor.
 field:
+  needs_file: "Endringen krever vedlegget «{attachment}». Legg det ved svaret på et av punktene."
   water_still_off: Si om vannet er på igjen.
   water_stays_off: Vannet er stengt her, og ingen andre skal sette det på. Skriv hva som er avtalt, og kryss av for at bestillingen likevel skal avvises.
   no_time_chosen: Velg når vi skal komme.

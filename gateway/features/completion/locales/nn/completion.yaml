@@ -70,6 +70,7 @@ refusal_detail:
   OrderMoved: Den nye tida står øvst. Sjå over henne, og vel på nytt.
   OrderTooLate: Vel ein av dagane nedanfor.
 field:
+  needs_file: "Endringa krev vedlegget «{attachment}». Legg det ved svaret på eit av punkta."
   water_still_off: Sei om vatnet er på att.
   water_stays_off: Vatnet er stengt her, og ingen andre skal setje det på. Skriv kva som er avtalt, og kryss av for at bestillinga likevel skal avvisast.
   no_time_chosen: Vel når vi skal kome.

@@ -79,7 +79,7 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
         "place": "; ".join(event.properties) or event.place,
         "firm": event.firm.model_copy(update={"name": event.applicant.name}),
         "addressee": event.addressee,
-        "own_reference": event.own_reference,
+        "own_reference": "" if event.has_withheld else event.own_reference,  # it may name a person
         "attention": event.contact.name if event.contact else "",
         "handled_by": event.caseworker.name if event.caseworker else "",
         "contact": contact,

@@ -231,7 +231,7 @@ def test_the_link_goes_out_on_submission_and_names_the_firm_the_deadline_and_the
 
 
 def test_a_missing_answer_and_an_objection_are_tasks_for_the_firm(life):
-    assert "mangler eierens bekreftelse" in life.town.shown("/saker", "a")
+    assert "Få eierens bekreftelse" in life.town.shown("/saker", "a")
     life.ask_owner("a")
     life.answer_as_owner(confirms=False)
 

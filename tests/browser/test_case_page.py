@@ -161,3 +161,23 @@ def test_documentation_page_names_a_refused_file_and_lists_a_delivered_photo_off
     page.context.set_offline(True)
     phone.open(path)
     expect(page.locator("#del-trench_photos")).to_contain_text(PHOTO)
+
+
+def test_reporting_completion_delivers_the_uploaded_files(
+    new_client: NewWindow, clients: Clients, approved_case: str, inputs: dict[str, Path]
+) -> None:
+    firm, case_id = clients[0], approved_case
+    phone = new_client(viewport=PHONE)
+    page = phone.page
+    phone.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/dokumentasjon")
+    for item in ("as_built_plan", "deviations"):
+        box = page.locator(f"#del-{item}")
+        box.locator("input[type=file]").set_input_files(inputs["situasjonsplan.pdf"])
+        expect(box.locator(".file[data-state=accepted]")).to_be_attached()
+    phone.press("Meld ferdig")
+    expect(page.locator("#ferdig")).to_contain_text("leveres når dere melder ferdig")
+    page.click("#ferdig [type=submit]")
+    page.wait_for_url("**#status")
+
+    items = firm.get(f"/cases/{case_id}/checklist")["items"]
+    assert [x["item"] for x in items if x["document_ids"]] == ["as_built_plan", "deviations"]

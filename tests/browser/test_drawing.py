@@ -14,11 +14,11 @@ from tests.support.waiting import until
 SQUARE = ((90, 90), (190, 90), (190, 190), (90, 190))
 
 
-def draw(page: Page, canvas: Locator) -> None:
-    """Draw a square, closing it at its first corner."""
+def draw(page: Page, canvas: Locator, corners=(*SQUARE, SQUARE[0])) -> None:
+    """Draw a square, by default closing it at its first corner."""
     canvas.scroll_into_view_if_needed()
     until(lambda: canvas.locator("canvas").count() > 0, what="the map")
-    for x, y in (*SQUARE, SQUARE[0]):
+    for x, y in corners:
         canvas.click(position={"x": x, "y": y})
         page.wait_for_timeout(300)  # avoid registering a double click
 
@@ -56,6 +56,16 @@ def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
     form.locator("[name=name]").fill(f"Tegnet {code}")
     form.locator("[type=submit]").click()
     expect(page.locator("li.item", has_text=code)).to_contain_text("1 område på kart")
+
+
+def test_a_press_outside_the_map_finishes_the_shape(new_client: NewWindow) -> None:
+    administrator = new_client("operator", viewport=SIZES[1])
+    administrator.log_in(*STAFF["administrator"], at="/soner")
+    form = administrator.page.locator("form.card")
+    draw(administrator.page, form.locator("[data-map]"), SQUARE)
+    form.locator("[name=code]").click()
+
+    assert len(form.locator("[name=polygons]").input_value().splitlines()) == len(SQUARE)
 
 
 def test_a_pipe_map_is_ordered_for_a_drawn_area(new_client: NewWindow) -> None:

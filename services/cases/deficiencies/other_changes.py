@@ -39,7 +39,9 @@ def apply(case_type: CaseType, form: Form, values: Form, *, has_files: bool) -> 
             caused.append(FieldError(field=each.field, code=each.code))
         elif field.type == "attachment" and not has_files:
             facts = {"attachment": field.label["nb"]}
-            caused.append(FieldError(field=next(iter(values)), code="needs_file", facts=facts))
+            alone = (x for x in given if each in case_type.find_problems(form | {x: given[x]}))
+            cause = next(alone, next(iter(values)))
+            caused.append(FieldError(field=cause, code="needs_file", facts=facts))
     if caused:
         raise _invalid(caused)
     return changed

@@ -132,5 +132,5 @@ class Model:
         ):
             return True
         if self.secrecy(reader, text) == "foreign" and "document" in route:
-            return self.shielded.get(text.entry) != "party"  # the application is as it was sent
+            return True  # the application and the letters are as they were sent
         return self.secrecy(reader, text) is None

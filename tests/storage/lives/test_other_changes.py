@@ -36,7 +36,7 @@ def test_staff_and_the_journal_see_the_change(life, reply):
         ({"responsible_name": None}, "responsible_name"),
         ({"responsible_mobile": "12"}, "responsible_mobile"),
         ({"subscription": "end"}, "ended_reason"),
-        ({"crosses_other_land": True}, "crosses_other_land"),
+        ({"responsible_name": "Nora Ny", "crosses_other_land": True}, "crosses_other_land"),
     ],
 )
 def test_a_change_that_is_invalid_or_leaves_the_form_incomplete_is_refused(

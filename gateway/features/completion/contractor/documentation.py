@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from fastapi import Request, Response
 
 from gateway.features.cases.case_page_data import case_page_data
 from gateway.features.cases.contractor.case import case_page
 from gateway.platform.rpc import RemoteRefusal
-from gateway.platform.session import Contractor
+from gateway.platform.session import Caller, Contractor
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
@@ -18,6 +20,7 @@ from services.cases.contract.operations.completion import (
     DeliverItem,
     TakeBackFile,
 )
+from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
 
 router = contractor_pages()
@@ -78,6 +81,7 @@ async def take_back_file(request: Request, caller: Contractor, case_id: str, ite
 async def report_done(request: Request, caller: Contractor, case_id: str) -> Response:
     """Report the work as complete. Missing documentation can follow later."""
     form = await read_form(request)
+    await _deliver_uploads(caller, case_id)
     completed_on = form.text("completed_on") or None
     await submit(
         request,
@@ -89,6 +93,15 @@ async def report_done(request: Request, caller: Contractor, case_id: str) -> Res
         orders=form.text("orders") or None,
     )
     return redirect(f"/saker/{case_id}#status")
+
+
+async def _deliver_uploads(caller: Caller, case_id: str) -> None:
+    """Deliver the files that were uploaded to an item whose own button was not pressed."""
+    values = (await case_page_data(caller, case_id)).values
+    for each in values["unsent_items"]:
+        if usable := [x.document_id for x in values["unsent"][each.item] if x.state != "rejected"]:
+            delivery = DeliverItem(case_id=case_id, item=each.item, document_ids=usable)
+            await replace(caller, key=new_id()).call_with_retry(delivery, "DocumentNotReady")
 
 
 @router.post("/saker/{case_id}/lever")

@@ -83,6 +83,13 @@ export function drawingMap(box, field, settings, others, tools) {
     features.forEach((shape) => shape.unset("written"));
     changed();
   });
+  // A press outside the map finishes the shape, so that it is not lost. Its last corner only follows the pointer.
+  let sketch;
+  draw.on("drawstart", ({ feature }) => (sketch = feature));
+  document.addEventListener("click", ({ target }) => {
+    if (sketch && !box.contains(target) && cornersOf(sketch).length > minVertices(kind)) draw.finishDrawing();
+  }, true);
+  draw.on(["drawend", "drawabort"], () => (sketch = undefined));
   draw.on("drawend", () => {
     shapes.once("addfeature", changed);
     setTimeout(take, 0, "move");

@@ -181,7 +181,8 @@ work:
   orders_keep: No, we still need it
   papers: Documentation
   papers_for: 'Documentation: {place}'
-  undelivered: Files under “{item}” have not been delivered. Deliver or remove them before you submit for review.
+  undelivered: Files under “{item}” have not been delivered. Deliver or remove them.
+  delivered_with_report: The files under “{item}” will be delivered when you report completion.
   parts_missing: Still missing
   papers_in: Everything is delivered.
   papers_open: Upload documentation

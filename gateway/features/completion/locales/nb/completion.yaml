@@ -181,7 +181,8 @@ work:
   orders_keep: Nei, vi trenger det likevel
   papers: Dokumentasjon
   papers_for: 'Dokumentasjon: {place}'
-  undelivered: Filer under «{item}» er ikke levert. Lever eller fjern dem før dere sender til kontroll.
+  undelivered: Filer under «{item}» er ikke levert. Lever eller fjern dem.
+  delivered_with_report: Filene under «{item}» leveres når dere melder ferdig.
   parts_missing: Dette mangler
   papers_in: Alt er levert.
   papers_open: Lever dokumentasjon

@@ -181,7 +181,8 @@ work:
   orders_keep: Nei, vi treng det likevel
   papers: Dokumentasjon
   papers_for: 'Dokumentasjon: {place}'
-  undelivered: Filer under «{item}» er ikkje leverte. Lever eller fjern dei før de sender til kontroll.
+  undelivered: Filer under «{item}» er ikkje leverte. Lever eller fjern dei.
+  delivered_with_report: Filene under «{item}» blir leverte når de melder ferdig.
   parts_missing: Dette manglar
   papers_in: Alt er levert.
   papers_open: Lever dokumentasjon

@@ -133,7 +133,7 @@ class GatewaySettings(ProcessSettings):
     lifeline_dir: str = ""
     lifeline_phones: str = ""
     duty_phone_shown: str = ""
-    """Duty centre number shown on pages when the utility's own number is not available."""
+    """Duty centre number shown by a gateway that has never received the utility's own number."""
     heartbeat: HeartbeatMonitor = HeartbeatMonitor()
     """External dead man's switch, requested every 30 s while no emergency report is a minute late.
     """

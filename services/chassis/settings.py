@@ -55,7 +55,9 @@ class ProcessSettings(BaseSettings):
     handlers: int = 4
     """Events that one service process handles concurrently."""
     run_relay: bool = False
-    """Whether a service runs its own outbox relay, as a child process. A small site sets it."""
+    """Whether a service runs its own outbox relay, as a child process that is restarted if it ends
+    or hangs. A small site sets it.
+    """
     inbox_attempts: int = 6
     """Attempts before a failing event is parked for an administrator to replay."""
     inbox_first_delay: float = 0.5

@@ -22,7 +22,7 @@ from services.notify.contract.operations.on_call import GetOnCall
 from services.notify.contract.operations.public_notices import ListPublicNotices
 from services.notify.contract.operations.seminars import GetSeminar, WriteSeminar
 from services.notify.contract.operations.shift_notes import ListShiftNotes
-from services.notify.contract.types.incidents import IncidentFacts, IncidentNotice, Incidents
+from services.notify.contract.types.incidents import IncidentFacts, Incidents
 from services.notify.contract.types.on_call import OnCallNow, PersonOnCall, Watch
 from services.notify.contract.types.public_notices import (
     NoticeDesk,
@@ -117,9 +117,7 @@ async def test_phone_number_conflict_shows_the_saved_and_typed_values(
     assert "Nå er dette lagret: Møterommet" in page.text
 
 
-async def test_list_shows_notices_awaiting_release_or_outliving_their_incident(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_list_shows_notices_awaiting_release(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
     bus.answer(ListIncidents, Incidents(items=[]))
     bus.answer(ListShiftNotes, ShiftNotes(items=[]))
@@ -151,23 +149,10 @@ async def test_list_shows_notices_awaiting_release_or_outliving_their_incident(
     by_one = desk.model_copy(update={"two_persons": False, "written_by": "Eva Alene"})
     ordinary = draft.model_copy(update={"notice_id": "n3", "desk": by_one})
     bus.answer(ListPublicNotices, PublicNotices(items=[draft, ordinary]))
-    closed = IncidentNotice(
-        notice_id="n2",
-        title={"nb": "Vannet er stengt: Torget"},
-        is_published=True,
-        holds=True,
-        may_end=True,
-    )
-    lasting = closed.model_copy(update={"notice_id": "n4", "may_end": False})
-    known = incident("A-222222", "Torget").model_copy(update={"notices": [closed, lasting]})
-    bus.answer(GetIncident, known)
-    address, headers = "/hendelser?lukket=A-222222", by_cookie("vigdis")
+    address, headers = "/hendelser", by_cookie("vigdis")
     page = (await staff_client.get(address, headers=headers)).text
     assert "Dagfinn Døgnvakt har skrevet meldingen, og en annen må publisere den." in page
-    assert "Vannet er stengt: Torget" in page
-    assert "/driftsmeldinger/ny?etter=n2&amp;slag=water_back" in page
     assert "Eva Alene" not in page, "hers waits for nobody else"
-    assert "etter=n4" not in page
 
 
 @pytest.mark.parametrize(

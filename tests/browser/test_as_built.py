@@ -106,6 +106,33 @@ def assert_gdal_reads(package: Path) -> None:
     assert "Extent: (5.329100, 60.394100)" in ogrinfo(package, "photos.geojson")
 
 
+def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    with (
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as caseworker,
+        Visitor(testbed, "operator") as approver,
+    ):
+        firm.log_in(*FIRM_ADMIN)
+        caseworker.log_in(*STAFF["caseworker"])
+        approver.log_in(*STAFF["approver"])
+        case_id = permitted(firm, caseworker, approver)
+    phone = new_client()
+    page = phone.page
+    phone.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/dokumentasjon")
+    file: Any = {"name": "feil.sos", "mimeType": "text/plain", "buffer": survey(dimension="Ø40")}
+    page.locator("#del-survey input[type=file]").set_input_files(file)
+    expect(page.locator("#del-survey .file[data-state=accepted]")).to_be_attached()
+    phone.press("Meld ferdig")
+    page.click("#ferdig [type=submit]")
+
+    expect(page.locator("#ferdig .wrong")).to_contain_text("Filene er levert, men innmålingen")
+    page.fill("[name=built]", "Vi la 40 mm.")
+    page.click("#ferdig [type=submit]")
+    expect(page.locator("#ferdig")).to_have_count(0)
+
+
 def test_a_wrong_survey_is_flagged_corrected_and_exported(
     testbed: Description, new_client: NewWindow, tmp_path: Path
 ) -> None:

@@ -14,10 +14,10 @@ from services.chassis.messages import FieldError
 Form = dict[str, Any]
 
 
-def apply(case_type: CaseType, form: Form, values: Form, *, has_files: bool) -> Form:
+def apply(case_type: CaseType, form: Form, values: Form) -> Form:
     """Return the form with the changes.
 
-    Raises InvalidForm, also if they leave it incomplete, or call for a file in an answer with none.
+    Raises InvalidForm, also if they leave it incomplete, or call for another attachment.
     """
     if not values:
         return form
@@ -37,7 +37,7 @@ def apply(case_type: CaseType, form: Form, values: Form, *, has_files: bool) -> 
             continue
         if field.is_correctable:
             caused.append(FieldError(field=each.field, code=each.code))
-        elif field.type == "attachment" and not has_files:
+        elif field.type == "attachment":
             facts = {"attachment": field.label["nb"]}
             alone = (x for x in given if each in case_type.find_problems(form | {x: given[x]}))
             cause = next(alone, next(iter(values)))

@@ -20,6 +20,7 @@ from services.cases.contract.operations.completion import (
     DeliverItem,
     TakeBackFile,
 )
+from services.cases.contract.types.as_built import SURVEY_KIND
 from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -96,12 +97,24 @@ async def report_done(request: Request, caller: Contractor, case_id: str) -> Res
 
 
 async def _deliver_uploads(caller: Caller, case_id: str) -> None:
-    """Deliver the files that were uploaded to an item whose own button was not pressed."""
-    values = (await case_page_data(caller, case_id)).values
+    """Deliver the files that were uploaded to an item whose own button was not pressed.
+
+    Raises InvalidRequest if the firm should first see how such a survey compares with the permit.
+    """
+    values, surveys = (await case_page_data(caller, case_id)).values, []
     for each in values["unsent_items"]:
-        if usable := [x.document_id for x in values["unsent"][each.item] if x.state != "rejected"]:
-            delivery = DeliverItem(case_id=case_id, item=each.item, document_ids=usable)
+        if usable := [x for x in values["unsent"][each.item] if x.state != "rejected"]:
+            ids = [x.document_id for x in usable]
+            delivery = DeliverItem(case_id=case_id, item=each.item, document_ids=ids)
             await replace(caller, key=new_id()).call_with_retry(delivery, "DocumentNotReady")
+            surveys += usable if each.kind == SURVEY_KIND else []
+    if not surveys:
+        return
+    as_built = (await case_page_data(caller, case_id)).added.get("as_built")
+    if any(x.state != "accepted" for x in surveys) or (as_built and not as_built.comparison):
+        raise InvalidRequest(errors=[FieldError(field="text", code="survey_not_compared")])
+    if as_built and as_built.differing:
+        raise InvalidRequest(errors=[FieldError(field="text", code="delivered_survey_differs")])
 
 
 @router.post("/saker/{case_id}/lever")

@@ -113,8 +113,7 @@ def _answer_letter(
         if answer.document_ids:
             gone = before - case.type.attachments(form).keys()
             replaced |= dict.fromkeys(gone, answer.document_ids[0])
-    has_files = bool(request.document_ids) or any(each.document_ids for each in answers)
-    form = other_changes.apply(case.type, form, request.values, has_files=has_files)
+    form = other_changes.apply(case.type, form, request.values)
     on_behalf.follow_client(case, form)
     case.set_form(case.type.visible(form))
     answered = [item for item in items if item.id in {answer.item_id for answer in answers}]

@@ -70,7 +70,9 @@ refusal_detail:
   OrderMoved: Den nye tida står øvst. Sjå over henne, og vel på nytt.
   OrderTooLate: Vel ein av dagane nedanfor.
 field:
-  needs_file: "Endringa krev vedlegget «{attachment}». Legg det ved svaret på eit av punkta."
+  needs_file: "Endringa krev vedlegget «{attachment}», og kan ikkje gjerast her. Set feltet tilbake, og beskriv endringa i svaret, så ber vi om vedlegget."
+  delivered_survey_differs: Filene er leverte, men innmålinga avvik frå det som er godkjent. Sjå avvika øvst i saka, og forklar dei her før de melder ferdig.
+  survey_not_compared: Filene er leverte, men innmålinga er ikkje samanlikna enno. Sjå resultatet under Dokumentasjon før de melder ferdig.
   water_still_off: Sei om vatnet er på att.
   water_stays_off: Vatnet er stengt her, og ingen andre skal setje det på. Skriv kva som er avtalt, og kryss av for at bestillinga likevel skal avvisast.
   no_time_chosen: Vel når vi skal kome.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
+from pkgutil import resolve_name
 from typing import Any
 
 import pytest
@@ -10,6 +11,7 @@ from fastapi import FastAPI
 
 from gateway.platform.api.description import openapi
 from gateway.routes import add_routes
+from services.notify.contract.types.emergencies import FoundPlace
 from tests.architecture.checks.sources import ROOT
 from tests.architecture.verdict import none_of
 from tests.releases.compare import breaks
@@ -131,3 +133,9 @@ def test_a_break_is_found(old: str, new: str, found: str) -> None:
 )
 def test_a_compatible_change_passes(old: str, new: str) -> None:
     assert after(old, new) == []
+
+
+def test_released_names_that_no_snapshot_lists_still_work() -> None:
+    types = "services.cases.contract.types"
+    assert resolve_name(f"{types}.catalogue:Fee") is resolve_name(f"{types}.fees:Fee")
+    assert FoundPlace(address="Storgata 1").says_something().address == "Storgata 1"

@@ -41,6 +41,9 @@ class FoundPlace(Place):
             raise PydanticCustomError("place_missing", "No place is given")
         return self
 
+    says_something = has_content
+    """Deprecated name of `has_content`."""
+
 
 LONGEST_NAME = 120
 

@@ -29,7 +29,7 @@ def set_on_call(request: SetOnCall, work: Work) -> OnCall:
     Raises Overtaken.
     """
     if work.actor.audience != "system" and work.actor.utility != request.utility:
-        raise RoleMissing(needs="duty_officer")
+        raise RoleMissing(needs=["duty_officer"])
     roster.lock(work.session, request.utility)
     request.ensure_newest(phones.phones_version(work.session, request.utility))
     phones.set_phones(work.session, request.utility, request.on_call.phones, work.now)

@@ -135,7 +135,8 @@ class GatewaySettings(ProcessSettings):
     duty_phone_shown: str = ""
     """Duty centre number shown by a gateway that has never received the utility's own number."""
     heartbeat: HeartbeatMonitor = HeartbeatMonitor()
-    """External dead man's switch, requested every 30 s while no emergency report is a minute late.
+    """External dead man's switch. The gateway requests it every 30 s, and stops doing so while an
+    emergency report has been delayed for a minute.
     """
     telephony: Telephony = "sms_and_calls"
     twilio_account_sid: str = ""

@@ -20,7 +20,7 @@ from services.documents.contract.types import DocumentView
 
 ZOOMS = (100, 150, 200, 300, 400, 600)
 """Zoom levels: the page's width as a percentage of the viewer's."""
-TURN = 90
+ROTATION_STEP = 90
 PAPERS = "/papirer"
 """Path of the viewer for a firm's own letters and certificates, which belong to no case."""
 
@@ -54,7 +54,7 @@ class ViewerState:
             document_id,
             page if 1 <= page <= MOST_PAGES else 1,
             zoom if zoom in ZOOMS else ZOOMS[0],
-            turned % 360 if turned % TURN == 0 else 0,
+            turned % 360 if turned % ROTATION_STEP == 0 else 0,
             as_text=query.get("tekst") == "1",
         )
 
@@ -84,7 +84,7 @@ class ViewerState:
     @property
     def further_turned(self) -> ViewerState:
         """The state rotated a further 90 degrees."""
-        return replace(self, turned=(self.turned + TURN) % 360)
+        return replace(self, turned=(self.turned + ROTATION_STEP) % 360)
 
     @property
     def other_way(self) -> ViewerState:

@@ -203,7 +203,7 @@ PROOFS = (
         "during ten minutes of floods, large bodies, guesses and false emergencies from 50 "
         "addresses, users wait at most twice as long, a real emergency rings within 5 s, and the "
         "phone rings at most 6 times a minute",
-        ("tests/proofs/test_floods.py", "tests/unit/gateway/features/documents/test_served.py"),
+        ("tests/proofs/test_floods.py", "tests/unit/gateway/edge/test_connections.py"),
     ),
     Proof(
         "interruptions",

@@ -25,7 +25,7 @@ from services.chassis.messages import FieldError, InvalidRequest, Message
 
 BulkActionName = Literal["take", "assign", "accept", "approve"]
 UNASSIGNED = "none"
-_JUDGEMENTS = ("accept", "approve")
+_APPROVING_ACTIONS = ("accept", "approve")
 
 
 class SelectedCase(Message):
@@ -82,7 +82,7 @@ async def perform(caller: Caller, request: BulkAction) -> BulkResults:
     """
     _ensure_complete(request)
     cases = list({case.case_id: case for case in request.cases}.values())
-    if request.action in _JUDGEMENTS:
+    if request.action in _APPROVING_ACTIONS:
         return BulkResults(items=await _judge(caller, request, cases))
     taking = request.action == "take"
     expected = {case.case_id: case.instead_of or (UNASSIGNED if taking else "") for case in cases}
@@ -97,7 +97,7 @@ async def perform(caller: Caller, request: BulkAction) -> BulkResults:
 
 def _ensure_complete(request: BulkAction) -> None:
     missing = ["person_id"] if request.action == "assign" and not request.person_id else []
-    if request.action in _JUDGEMENTS:
+    if request.action in _APPROVING_ACTIONS:
         missing = [f"cases.{at}.seen" for at, case in enumerate(request.cases) if not case.seen]
     if missing:
         raise InvalidRequest(errors=[FieldError(field=name, code="missing") for name in missing])

@@ -102,7 +102,7 @@ class TextsForCase:
             code="replace_document" if is_file else "correct_field",
             reason="incomplete",
             target=name,
-            text=letter_texts.correct_answer(field.label, self._language, is_file=is_file),
+            text=letter_texts.correction_request(field.label, self._language, is_file=is_file),
         )
 
     def _fill(self, text: StandardText) -> str:

@@ -20,7 +20,7 @@ def replace_document(filename: str, reason: str, language: Language) -> str:
     return requested.replace("{reason}", why).replace("{filename}", filename)
 
 
-def correct_answer(label: Texts, language: Language, *, is_file: bool) -> str:
+def correction_request(label: Texts, language: Language, *, is_file: bool) -> str:
     """Return the text that asks for a corrected answer, or a new file, for a form field."""
     requested: str = _texts()["replace_attachment" if is_file else "correct_answer"][language]
     return requested.replace("{question}", label[language])

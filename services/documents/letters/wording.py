@@ -54,17 +54,17 @@ def editable_texts(kind: str, language: Language) -> Sequence[EditableText]:
             statutory=name.startswith("decision.appeal_") and role == "paragraph",
         )
         for name, default in read_texts(TEXTS / language / "letters.yaml")
-        if name.startswith(f"{kind}.") and not _is_in(name, (*FIXED, f"{kind}.filename"))
+        if name.startswith(f"{kind}.") and not _is_under(name, (*FIXED, f"{kind}.filename"))
     )
 
 
 def _role(name: str) -> TextRole:
     if name.split(".")[1] == "title":
         return "title"
-    return "heading" if name.endswith("_heading") or _is_in(name, _HEADINGS) else "paragraph"
+    return "heading" if name.endswith("_heading") or _is_under(name, _HEADINGS) else "paragraph"
 
 
-def _is_in(name: str, groups: Sequence[str]) -> bool:
+def _is_under(name: str, groups: Sequence[str]) -> bool:
     return any(f"{name}.".startswith(f"{group}.") for group in groups)
 
 

@@ -79,7 +79,7 @@ class ArchiveEntry(Base):
     is_attempted: Mapped[bool] = mapped_column(server_default="false")
     """Whether any message about the entry may have reached the archive."""
     kommunenr: Mapped[str] = mapped_column(server_default="")
-    """The municipality whose archive got the attempts; empty for the main archive."""
+    """The municipality to whose archive the entry was sent; empty for the main archive."""
     amended_at: Mapped[datetime | None]
     """The `Document.amended_at` that every copy of the current message is known to reflect."""
     has_end_date: Mapped[bool] = mapped_column(server_default="false")

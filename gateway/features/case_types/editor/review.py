@@ -148,7 +148,7 @@ class Review:
             yield Remark(self.say(quick["title"]), self._term("quick"), link)
 
     def _steps(self, old: Part) -> Iterator[Remark]:
-        """Yield the changes to steps and to the order, which do not affect what a case contains."""
+        """Yield the changes of layout: added, removed or reworded steps, and reordering."""
         steps = self.draft.content["steps"]
         for step in steps:
             title, before = self.say(step["title"]), find(old["steps"], "key", step["key"])

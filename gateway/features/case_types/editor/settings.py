@@ -25,7 +25,7 @@ class Setting:
     options: Mapping[str, str] = field(default_factory=dict)
     """Labels by value."""
     required: bool = False
-    """For a condition, whether it applies at least sometimes; if not, "never" is an option."""
+    """Whether a value must be given. A required condition does not offer the choice "never"."""
     default: Any = None
     limits: tuple[int, int] = (0, 100)
     """The range of a whole number, or of the number of ordered options."""

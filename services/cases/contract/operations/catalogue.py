@@ -40,7 +40,7 @@ class FindOldForm(Query[OldForm]):
 class ConfigureCatalogue(Command[Nothing]):
     """Set a utility's mapping from legacy forms to case types (administrator or system).
 
-    Raises or NoSuchCaseType if a legacy form maps to an unknown type.
+    Raises NoSuchCaseType if a legacy form maps to an unknown type.
     """
 
     access = staff("administrator") | SYSTEM

@@ -60,7 +60,7 @@ def find_next(session: Session, signatures: str, after: str) -> str | None:
     """
     is_due = or_(
         and_(_is_older_than(signatures), _was_accepted()),
-        and_(VirusCheck.reason == "infected", _is_in(is_accepted())),
+        and_(VirusCheck.reason == "infected", _has_document(is_accepted())),
     )
     return session.scalars(
         select(VirusCheck.sha256)
@@ -87,8 +87,8 @@ def _version(signatures: SQLColumnExpression[str] | str) -> ColumnElement[int]:
 
 
 def _was_accepted() -> ColumnElement[bool]:
-    return or_(_is_in(is_accepted()), _is_in(is_withdrawn()))
+    return or_(_has_document(is_accepted()), _has_document(is_withdrawn()))
 
 
-def _is_in(which: ColumnElement[bool]) -> ColumnElement[bool]:
+def _has_document(which: ColumnElement[bool]) -> ColumnElement[bool]:
     return exists().where(Document.sha256 == VirusCheck.sha256, which)

@@ -106,6 +106,11 @@ class SupplementCase(ApplicantRequest, FirmMove):
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     """Text that the firm sends on its own initiative."""
     document_ids: list[str] = Field(default=[], max_length=20)
+    within_area: bool = False
+    """Whether to refuse a property in `answers` that the utility does not serve (`outside_area`).
+
+    One in `values` is always refused.
+    """
 
 
 class CloseUnanswered(StaffMove):

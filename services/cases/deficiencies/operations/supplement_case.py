@@ -7,6 +7,7 @@ from typing import Any
 
 from services.cases.case import on_behalf, records
 from services.cases.case.locked import LockedCase
+from services.cases.case.service_area import find_outside
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.errors import AlreadyAnswered, EmptyAnswer, InvalidForm, UnknownItem
 from services.cases.contract.events.deficiencies import SupplementSent
@@ -16,6 +17,7 @@ from services.cases.contract.types.deficiencies import Answer
 from services.cases.deficiencies import other_changes
 from services.cases.domain.submissions import with_files
 from services.cases.model import LetterItem
+from services.cases.orders.rerouting import follow_property
 from services.cases.store import clocks, documents, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
@@ -40,6 +42,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     files = list(dict.fromkeys([*files, *request.document_ids, *scans]))
     documents.mark_submitted(work, request.case_id, files)
     letter, answered, replaced, outcome = _answer_letter(case, request)
+    _ensure_within_area(case, request, answered)
     facts: dict[str, Any] = {
         "letter": letter,
         "answers": len(request.answers),
@@ -74,7 +77,27 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         replaced=replaced,
         record=record,
     )
+    follow_property(case, before)
     return case.view()
+
+
+def _ensure_within_area(case: LockedCase, request: SupplementCase, items: list[LetterItem]) -> None:
+    """Raise InvalidForm if the reply gives a property that the utility does not serve."""
+    name = case.type.property_field
+    asking = {item.id for item in items if item.target == name and request.within_area}
+    paths = [f"values.{name}"] if name in request.values else []
+    paths += [
+        f"answers.{position}.value"
+        for position, answer in enumerate(request.answers)
+        if answer.item_id in asking and answer.value is not None
+    ]
+    errors = [
+        FieldError(field=f"{path}.{each.field.partition('.')[2]}", code=each.code, facts=each.facts)
+        for path in paths
+        for each in find_outside(case)
+    ]
+    if errors:
+        raise InvalidForm(errors=errors)
 
 
 def _answer_letter(

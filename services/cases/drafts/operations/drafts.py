@@ -9,6 +9,7 @@ from typing import Any
 
 from services.cases.case import answer_warnings, on_behalf
 from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.service_area import find_outside
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import ActionNotOpen, NoSuchVersion
@@ -35,7 +36,6 @@ from services.cases.contract.types.forms import CheckView
 from services.cases.domain.draft_history import form_before, form_on_page, group_into_versions
 from services.cases.domain.merging import merge
 from services.cases.domain.submissions import without_files
-from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.store import find_duplicates
 from services.cases.drafts.withdrawal import withdraw
 from services.cases.fees import charges

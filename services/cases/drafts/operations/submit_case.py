@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.cases.case import answer_warnings
 from services.cases.case.locked import LockedCase
+from services.cases.case.service_area import find_outside
 from services.cases.case_rules import intake
 from services.cases.contract.errors import FormIncomplete
 from services.cases.contract.events.life import CaseSubmitted
@@ -11,7 +12,6 @@ from services.cases.contract.operations.drafts import SubmitCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import PersonRef
 from services.cases.drafts.receiving import receive
-from services.cases.drafts.service_area import find_outside
 from services.cases.store import documents, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError

@@ -1,4 +1,4 @@
-"""The check that a draft's properties are in the area that the utility serves."""
+"""The check that a case's properties are in the area that the utility serves."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.cases.store import zones
 
 
 def find_outside(case: VisibleCase) -> list[FieldProblem]:
-    """Return a problem for each of the draft's properties that the utility does not serve."""
+    """Return a problem for each of the case's properties that the utility does not serve."""
     name, places = case.type.property_field, case.type.properties(case.row.form)
     outside = zones.list_unserved(case.work.session, case.row.utility, places)
     return [

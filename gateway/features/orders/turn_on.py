@@ -2,17 +2,32 @@
 
 from __future__ import annotations
 
+from datetime import date, datetime
+
 from services.cases.contract.types.orders import OrderView
 
 
 def following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | None:
-    """Return the turn-on that ends a shut-off: the first valid one placed with it or after it."""
+    """Return the turn-on that ends a shut-off: the first valid one placed with it or after it.
+
+    One that was ordered with a shut-off on another day belongs to that one.
+    """
     valid = [each for each in orders if each.status not in ("rejected", "cancelled")]
     ids = [each.order_id for each in valid]
     if order.kind != "shut_off" or order.order_id not in ids:
         return None
     later = valid[ids.index(order.order_id) :]
-    return next((each for each in later if each.kind == "turn_on"), None)
+    others = [each for each in later if each.kind == "shut_off" and _day(each) != _day(order)]
+    taken = {_placed_at(each) for each in others} - {_placed_at(order)}
+    return next((x for x in later if x.kind == "turn_on" and _placed_at(x) not in taken), None)
+
+
+def _placed_at(order: OrderView) -> datetime | None:
+    return order.log[0].at if order.log else None
+
+
+def _day(order: OrderView) -> date | None:
+    return order.window.day if order.window else None
 
 
 def preceding_shut_off(order: OrderView, orders: list[OrderView]) -> OrderView | None:

@@ -44,16 +44,11 @@ class Water:
         return self.is_off and not ordered
 
     @property
-    def leaves_nothing_to_turn_on(self) -> bool:
-        """Whether the water is on and there is no open order to shut it off."""
-        return not self.is_off and not any(
-            each.kind == "shut_off" and each.status in OPEN for each in self._orders
-        )
-
-    @property
     def awaits_shut_off(self) -> bool:
         """Whether the water is on, and an open order will shut it off."""
-        return not self.is_off and not self.leaves_nothing_to_turn_on
+        return not self.is_off and any(
+            each.kind == "shut_off" and each.status in OPEN for each in self._orders
+        )
 
     @property
     def is_planned_backwards(self) -> bool:

@@ -29,14 +29,21 @@ from services.cases.contract.types.enums import OrderStatus
 from services.cases.contract.types.orders import FOR_WORK, OrderEntry, OrderView
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.domain import order_moves
-from services.cases.domain.order_moves import CONFIRMED, RESCHEDULING_ACTIONS, UPCOMING, OrderMove
+from services.cases.domain.order_moves import (
+    CONFIRMED,
+    OPEN,
+    RESCHEDULING_ACTIONS,
+    UPCOMING,
+    OrderMove,
+)
 from services.cases.domain.order_times import Interval
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.water import Water
 from services.cases.fees import charges
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
-from services.cases.orders.outages import outages_of
+from services.cases.orders.outages import outages_of, still_off
+from services.cases.orders.pairs import ends
 from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -151,11 +158,14 @@ class LockedOrder(VisibleOrder):
 
         Left open, such an order would hide a later shut-off that has no turn-on order.
         """
-        placed = orders.list_of_case(self.work.session, self.row.case_id)
-        if self.row.kind != "shut_off" or not Water(placed).leaves_nothing_to_turn_on:
+        if self.row.kind != "shut_off":
             return
+        placed = orders.list_of_case(self.work.session, self.row.case_id)
+        coming = [each for each in placed if each.kind == "shut_off" and each.status in OPEN]
+        shut_offs = [*still_off(placed), *coming]
         for row in placed:
-            if row.kind == "turn_on" and row.status in {*UPCOMING, "postponed"}:
+            is_pending = row.kind == "turn_on" and row.status in {*UPCOMING, "postponed"}
+            if is_pending and not any(ends(row, each, placed) for each in shut_offs):
                 type(self)(self.case, row)._cancel(reason, nothing_to_turn_on=True)
 
     @classmethod

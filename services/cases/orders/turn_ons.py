@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC
 from typing import Any
 
 from services.cases.contract.events.orders import OrderPlaced, OrderPlanned, OrderProgressed
@@ -10,13 +10,12 @@ from services.cases.contract.types.enums import OrderStatus
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.order_moves import CONFIRMED, OPEN, UPCOMING
 from services.cases.domain.order_times import Interval
-from services.cases.domain.water import Water
-from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import Booked
+from services.cases.orders.outages import still_off
+from services.cases.orders.pairs import ends, last_start
 from services.cases.store import orders
 from services.chassis.clock import OSLO
-from services.chassis.norway import at_local_time
 
 
 class TurnOn:
@@ -27,7 +26,7 @@ class TurnOn:
     """
 
     def __init__(self, order: LockedOrder) -> None:
-        self._shut_off, self._old_start = order, _last_start(order.row)
+        self._shut_off, self._old_start = order, last_start(order.row)
         self._order = _find(order)
         self._before = self._order.window if self._order else None
         self._is_recorded = False
@@ -103,20 +102,14 @@ def _find(order: LockedOrder) -> LockedOrder | None:
         return None
     placed = orders.list_of_case(order.work.session, order.row.case_id)
     coming = [row for row in placed if row.kind in {"shut_off", "turn_on"} and row.status in OPEN]
-    coming.sort(key=lambda row: (_last_start(row) or row.created_at, row.number))
-    shut_offs, was_off = list[WorkOrder](), Water(placed).is_off
+    coming.sort(key=lambda row: (last_start(row) or row.created_at, row.number))
+    shut_offs = still_off(placed)
     for row in coming:
         if row.kind == "shut_off":
             shut_offs.append(row)
-        elif shut_offs == [order.row] and not was_off and row.status in UPCOMING:
+            continue
+        if [x for x in shut_offs if ends(row, x, placed)] == [order.row] and row.status in UPCOMING:
             found = LockedOrder(order.case, row)
             return found if not order.case.by_firm or found.is_own else None
-        else:
-            shut_offs, was_off = [], False
+        shut_offs = [x for x in shut_offs if not ends(row, x, placed)]
     return None
-
-
-def _last_start(row: WorkOrder) -> datetime | None:
-    """Return the start of the order's window, or of the one that it was postponed from."""
-    logged = (entry.window for entry in reversed(row.log) if entry.window)
-    return row.starts_at or next((at_local_time(each.day, each.from_) for each in logged), None)

@@ -132,13 +132,26 @@ def _changed_at(order: type[WorkOrder]) -> ColumnElement[datetime]:
 
 
 def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
-    """Match completed shut-offs with no later turn-on, and no open one that has a time."""
-    on = aliased(WorkOrder)
+    """Match completed shut-offs with no later turn-on, and no open one that has a time.
+
+    A turn-on that was ordered with another, coming shut-off does not count.
+    """
+    on, off = aliased(WorkOrder), aliased(WorkOrder)
+    is_for_another = (
+        select(off.id)
+        .where(
+            off.case_id == on.case_id,
+            off.created_at == on.created_at,
+            off.kind == "shut_off",
+            off.status.in_(OPEN),
+        )
+        .exists()
+    )
     done_since = and_(on.status == "done", _changed_at(on) > _changed_at(WorkOrder))
     turned_on = select(on.id).where(
         on.case_id == WorkOrder.case_id,
         on.kind == "turn_on",
-        or_(and_(on.status.in_(OPEN), on.status != "postponed"), done_since),
+        or_(and_(on.status.in_(OPEN), on.status != "postponed", ~is_for_another), done_since),
     )
     return and_(
         WorkOrder.kind == "shut_off",
@@ -146,6 +159,18 @@ def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
         _changed_at(WorkOrder) > now - SHUT_OFF_WARNING_PERIOD,
         ~turned_on.exists(),
     )
+
+
+def list_done_shut_offs(work: Work, firm_id: str) -> Sequence[WorkOrder]:
+    """Return the shut-offs that were recently done for a firm, the latest first."""
+    found = select(WorkOrder).where(
+        _visible(work.actor),
+        WorkOrder.firm_id == firm_id,
+        WorkOrder.kind == "shut_off",
+        WorkOrder.status == "done",
+        _changed_at(WorkOrder) > work.now - SHUT_OFF_WARNING_PERIOD,
+    )
+    return work.session.scalars(found.order_by(_changed_at(WorkOrder).desc())).all()
 
 
 def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | None]:

@@ -312,7 +312,13 @@ WORK_NOTIFICATIONS = (
         order_called_off,
         when=lambda event: event.called_off and not event.by_contact,
     ),
-    Notification(orders.UrgentOrderRegistered, "urgent_order_registered", orderer, urgent_order),
+    Notification(
+        orders.UrgentOrderRegistered,
+        "urgent_order_registered",
+        orderer,
+        urgent_order,
+        when=lambda event: event.needs_application,
+    ),
     Notification(orders.UrgentOrderRegistered, "order_placed", zone, order_of_firm),
     Notification(urgent_work.ApplicationOwed, "application_owed", firm),
     Notification(

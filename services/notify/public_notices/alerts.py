@@ -51,7 +51,7 @@ def send_some(work: Work, notice: PublicNotice) -> None:
     else:
         rings, after = _reach(work, notice), notice.alerted_upto or ""
         batch = subscribers.near(work.session, notice.utility, rings, after, AT_ONCE)
-        _queue(work, notice, [each for each in batch if areas.covers(rings, each.lat, each.lon)])
+        _queue(work, notice, _concerned(work, notice, rings, batch))
         if len(batch) == AT_ONCE:
             notice.alert_at, notice.alerted_upto = work.now, batch[-1].subscription_id
         else:
@@ -70,7 +70,22 @@ def count(work: Work, notice: PublicNotice) -> int:
     """Return the number of recipients that a notice would be sent to."""
     rings = _reach(work, notice)
     near = subscribers.near(work.session, notice.utility, rings)
-    return len({each.recipient_key for each in near if areas.covers(rings, each.lat, each.lon)})
+    return len({each.recipient_key for each in _concerned(work, notice, rings, near)})
+
+
+def _concerned(
+    work: Work, notice: PublicNotice, rings: list[areas.Ring], near: Sequence[Subscription]
+) -> list[Subscription]:
+    """Return the subscriptions in the area. The water is not back where another closure lasts."""
+    is_back = notice.kind == "water_back"
+    others = store.other_closures(work.session, notice, work.now) if is_back else []
+    still_off = [ring for each in others for ring in each.shapes]
+    return [
+        each
+        for each in near
+        if areas.covers(rings, each.lat, each.lon)
+        and not areas.covers(still_off, each.lat, each.lon)
+    ]
 
 
 def _reach(work: Work, notice: PublicNotice) -> list[areas.Ring]:

@@ -35,6 +35,16 @@ def covers(rings: Sequence[Ring], lat: float, lon: float) -> bool:
     return any(contains([(at["lon"], at["lat"]) for at in ring], (lon, lat)) for ring in rings)
 
 
+def overlap(one: Sequence[Ring], other: Sequence[Ring]) -> bool:
+    """Return whether either area contains a corner of the other."""
+    return any(
+        covers(outer, at["lat"], at["lon"])
+        for outer, inner in ((one, other), (other, one))
+        for ring in inner
+        for at in ring
+    )
+
+
 def street_of(place: str) -> str:
     """Return an address's street; the house number would identify the firm's customer."""
     return _AFTER_STREET.split(place.strip()[:200], maxsplit=1)[0].strip()

@@ -14,9 +14,8 @@ FINAL_NOTICE_SHOWN = timedelta(days=1)
 """How long a notice that announces the end of a disruption stays on the front page."""
 FURTHEST = timedelta(days=366)
 """How far ahead a notice's times may be. A later time is rejected as a mistyped year."""
-_CLOSURES: frozenset[PublicNoticeKind] = frozenset(
-    {"planned_closure", "acute_closure", "changed_time"}
-)
+PLANNED: frozenset[PublicNoticeKind] = frozenset({"planned_closure", "changed_time"})
+_CLOSURES: frozenset[PublicNoticeKind] = frozenset({*PLANNED, "acute_closure"})
 
 
 @dataclass(frozen=True)
@@ -35,9 +34,7 @@ RULES: Mapping[PublicNoticeKind, Rule] = {
     "planned_closure": Rule(start="given", end="given"),
     "acute_closure": Rule(start="now", end="if_known"),
     "changed_time": Rule(follows=_CLOSURES, start="given", end="given"),
-    "closure_cancelled": Rule(
-        follows=frozenset({"planned_closure", "changed_time"}), ends_matter=True
-    ),
+    "closure_cancelled": Rule(follows=PLANNED, ends_matter=True),
     "water_back": Rule(follows=_CLOSURES, ends_matter=True),
     "boil_water": Rule(start="now", two_persons=True),
     "boil_water_lifted": Rule(

@@ -129,6 +129,12 @@ def holding(session: Session, utility: str, at: datetime) -> Sequence[PublicNoti
     return session.scalars(found.order_by(PublicNotice.notice_id)).all()
 
 
+def other_closures(session: Session, notice: PublicNotice, at: datetime) -> list[PublicNotice]:
+    """Return the notices of other disruptions that say that the water is off now."""
+    current = holding(session, notice.utility, at)
+    return [x for x in current if x.kind == "acute_closure" and x.matter != notice.matter]
+
+
 def lock_to_alert(session: Session, at: datetime, first: Collection[str]) -> PublicNotice | None:
     """Lock and return a notice whose subscribers are due an alert, preferring the kinds `first`."""
     due = select(PublicNotice).where(PublicNotice.alert_at <= at)

@@ -28,12 +28,15 @@ def write(
     ends_at: datetime | None,
     *,
     boiling: Sequence[str] = (),
+    still_off: Sequence[str] = (),
+    called_off: datetime | None = None,
     postponed: bool = False,
 ) -> Words:
     """Generate a notice's text, excluding the author's own note.
 
-    `boiling` lists areas where water must still be boiled, which is added to the lead. `postponed`
-    words a cancellation as one that a new time will follow.
+    The lead also names the areas where water must still be boiled (`boiling`) or is `still_off`,
+    and the start of a shut-off that is `called_off`. `postponed` words a cancellation as one that a
+    new time will follow.
     """
     values = {
         language: {
@@ -50,12 +53,13 @@ def write(
         return {each: word(key, each, **values[each]).strip() for each in LANGUAGES}
 
     lead = say("lead")
-    if boiling:
-        areas = ", ".join(boiling)
-        lead = {
-            each: f"{lead[each]} {word('public_notice.still_boil', each, areas=areas)}"
-            for each in LANGUAGES
-        }
+    for each in LANGUAGES:
+        if called_off:
+            lead[each] += " " + word("public_notice.concerns", each, starts=_when(called_off, each))
+        if still_off:
+            lead[each] += " " + word("public_notice.still_off", each, areas=", ".join(still_off))
+        if boiling:
+            lead[each] += " " + word("public_notice.still_boil", each, areas=", ".join(boiling))
     return Words(title=say("title"), lead=lead, advice=say("advice"))
 
 

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 from services.chassis.db.work import Work
 from services.notify.contract.events.public_notices import PublicNoticePublished
-from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
 from services.notify.incidents.locked_incident import write_log
-from services.notify.public_notices import alerts, store
+from services.notify.public_notices import alerts, areas, store
 from services.notify.public_notices.model import PublicNotice
-from services.notify.public_notices.rules import shown_until
+from services.notify.public_notices.rules import PLANNED, shown_until
 from services.notify.public_notices.texts import Words, write
 from services.notify.settings import notice_lists
 
@@ -26,7 +23,9 @@ def release(
     if before:
         before.followed_at = work.now
     notice.published_at = work.now
-    notice.shown_until = shown_until(notice.kind, notice.ends_at, work.now)
+    # An order or an incident records when the water is on, so the expected time ends nothing.
+    is_tracked = notice.kind == "acute_closure" and (notice.order_id or notice.incident)
+    notice.shown_until = None if is_tracked else shown_until(notice.kind, notice.ends_at, work.now)
     _send_by_mail(work, notice, to_firms=to_firms)
     alerts.begin(work, notice)
     if notice.incident:
@@ -36,20 +35,27 @@ def release(
     work.emit(PublicNoticePublished(**content))
 
 
-def words_for(
-    work: Work,
-    kind: PublicNoticeKind,
-    area: str,
-    starts_at: datetime | None,
-    ends_at: datetime | None,
-) -> Words:
-    """Generate the notice's text. A "water is back" notice also lists current boil-water areas."""
-    boiling = (
-        store.areas_to_boil(work.session, work.actor.utility, work.now)
-        if kind == "water_back"
-        else []
-    )
-    return write(kind, area, starts_at, ends_at, boiling=boiling)
+def words_for(work: Work, notice: PublicNotice, *, postponed: bool = False) -> Words:
+    """Generate the text of an unpublished notice from its kind, area and times.
+
+    A cancellation names the shut-off's start. "The water is back" names the areas where it must be
+    boiled, and those nearby where it is still off.
+    """
+    session, content = work.session, (notice.kind, notice.area, notice.starts_at, notice.ends_at)
+    if notice.kind not in {"closure_cancelled", "water_back"}:
+        return write(*content)
+    earlier = [x for x, _ in store.published_of(session, notice.utility, notice.matter, work.now)]
+    if notice.kind == "closure_cancelled":
+        start = next((each.starts_at for each in earlier if each.kind in PLANNED), None)
+        return write(*content, called_off=start, postponed=postponed)
+    shapes = [ring for each in (notice, *earlier) for ring in each.shapes]
+    still_off = {
+        each.area
+        for each in store.other_closures(session, notice, work.now)
+        if each.area == notice.area or areas.overlap(each.shapes, shapes)
+    }
+    boiling = store.areas_to_boil(session, notice.utility, work.now)
+    return write(*content, boiling=boiling, still_off=sorted(still_off))
 
 
 def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:

@@ -17,8 +17,7 @@ from services.chassis.ids import new_id
 from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.public_notices import areas, store
 from services.notify.public_notices.model import PublicNotice, ShutOff
-from services.notify.public_notices.rules import RULES
-from services.notify.public_notices.texts import write
+from services.notify.public_notices.rules import PLANNED, RULES
 from services.notify.publishing.release import chain_of, release, words_for
 
 SCHEDULED = frozenset({"confirmed", "off"})
@@ -27,7 +26,6 @@ FOLLOWED = frozenset(
     {"planned_closure", "acute_closure", "changed_time", "closure_cancelled", "water_back"}
 )
 """The kinds that an order may update. Staff can turn a draft into another, such as boil-water."""
-_PLANNED = ("planned_closure", "changed_time")
 AUTHOR = "Entreprenørportalen"
 Times = tuple[datetime | None, datetime | None]
 
@@ -89,8 +87,6 @@ def _draft(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
 def _update_draft(work: Work, order: ShutOff, draft: PublicNotice, applied: Times) -> None:
     """Give a draft the new times. One that staff have edited waits for a postponed order."""
     if order.phase in SCHEDULED:
-        if order.ends_at is None and (draft.ends_at, order.starts_at) == (applied[1], applied[0]):
-            draft.ends_at = None  # the turn-on that gave this end no longer has a time
         _write(work, draft, _first_kind(order), _times(work, order, draft, applied))
     elif order.phase in {"cancelled", "restored"} or not draft.writer_id:
         order.matter = None
@@ -116,7 +112,7 @@ def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times,
         return
     else:
         times = _times(work, order, ongoing, applied)
-        planned = next((each for each in published if each.kind in _PLANNED), None)
+        planned = next((each for each in published if each.kind in PLANNED), None)
         if is_undone and planned and _same_day(planned.starts_at, order.starts_at):
             times = planned.starts_at, times[1]  # staff may have published another hour
         kind = "changed_time" if _first_kind(order) == "planned_closure" else "acute_closure"
@@ -124,7 +120,7 @@ def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times,
         is_same = is_same and (kind == "acute_closure") == (latest.kind == "acute_closure")
         # A crew that reports its work after the announced end has usually turned the water on.
         end = times[1] or (ongoing.ends_at if kind == "acute_closure" else None)
-        if is_same or (end and end <= work.now and was != "restored"):
+        if is_same or (end and end <= work.now and was not in {"off", "restored"}):
             return
     notice = _new_notice(work, order, new_id(), latest.area)
     notice.follows, notice.shapes, notice.incident = (
@@ -152,6 +148,8 @@ def _times(work: Work, order: ShutOff, notice: PublicNotice, applied: Times) -> 
     has_moved = order.starts_at != applied[0]
     start = (order.starts_at if has_moved else notice.starts_at) or work.now
     end = order.ends_at if order.ends_at != applied[1] and order.ends_at else notice.ends_at
+    if order.ends_at is None and end == applied[1]:
+        end = None  # the turn-on that gave this end no longer has a time
     if _first_kind(order) == "acute_closure":
         return start, end if end and end > max(start, work.now) else None
     if has_moved and not (_same_day(start, end) or _same_day(start, notice.starts_at)):
@@ -189,10 +187,7 @@ def _write(
     postponed: bool = False,
 ) -> None:
     """Set the kind and times, and regenerate the text. The revision voids an open preview."""
-    if postponed:
-        words = write(kind, notice.area, *times, postponed=True)
-    else:
-        words = words_for(work, kind, notice.area, *times)
     notice.kind, (notice.starts_at, notice.ends_at) = kind, times
+    words = words_for(work, notice, postponed=postponed)
     notice.title, notice.lead, notice.advice = words.title, words.lead, words.advice
     notice.revision, notice.written_at = notice.revision + 1, work.now

@@ -125,3 +125,45 @@ def test_a_waiting_pair_is_one_row_that_one_press_confirms(life):
     done = life.town.post(f"/bestillinger/{off.order_id}/accept", {"til": "/dagens-jobber"})
     assert done.headers["location"] == "/dagens-jobber"
     assert life.call("staff", orders.GetOrder(order_id=on.order_id)).status == "accepted"
+
+
+@pytest.fixture
+def open_ended(life):
+    """A published shut-off without a turn-on."""
+    outage = Outage(life)
+    outage.do(orders.RejectOrder, "turn_on", reason="Bestill på nytt")
+    return outage
+
+
+def left_off(life):
+    return [each.order_id for each in life.call("staff", orders.ListOrders(water_off=True)).items]
+
+
+def test_the_turn_on_of_a_later_pair_does_not_end_an_earlier_shut_off(life, open_ended):
+    life.order("a", "shut_off", weekday(12))
+    off, on = life.case.orders[-2:]
+    open_ended.ids["later"] = on.order_id
+
+    life.call("staff", orders.AcceptOrder(order_id=off.order_id))
+    assert (open_ended.order("later").status, open_ended.notice.ends_at) == ("accepted", None)
+    open_ended.do(orders.CompleteOrder, "shut_off")
+    assert left_off(life) == [open_ended.ids["shut_off"]]
+    life.call("staff", orders.RejectOrder(order_id=off.order_id, reason="Passer ikke"))
+    assert open_ended.order("later").status == "cancelled"
+
+
+@pytest.mark.parametrize("from_its_page", [True, False])
+def test_a_turn_on_that_is_phoned_in_ends_the_shut_off(life, open_ended, from_its_page):
+    open_ended.do(orders.CompleteOrder, "shut_off")
+    off = open_ended.order("shut_off")
+    form = {"orgnr": off.firm.orgnr, "kind": "turn_on", "place": off.place.upper()}
+    form |= {"shut_off_id": off.order_id} if from_its_page else {"description": "A", "on_site": "B"}
+    assert "Registrer påsetting" in life.town.shown(f"/bestillinger/{off.order_id}")
+
+    [page] = {life.town.post("/bestillinger/haster", form).headers["location"] for _ in range(2)}
+    open_ended.ids["turn_on"] = page.rpartition("/")[2]
+    open_ended.do(orders.CompleteOrder, "turn_on")
+
+    assert (open_ended.notice.kind, left_off(life)) == ("water_back", [])
+    assert open_ended.order("turn_on").number in life.town.shown(f"/saker/{off.case.case_id}", "a")
+    assert "send inn meldingen" not in str(life.town.mail_to("post@a.example"))

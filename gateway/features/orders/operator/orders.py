@@ -137,6 +137,8 @@ async def show_order(
     if order.kind in ("shut_off", "turn_on") and order.case.number:
         case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
     placed = case.orders if case else []
+    is_shut_off = order.kind == "shut_off" and order.status == "done"
+    left_off = await all_orders(caller, water_off=True, zone=order.zone) if is_shut_off else []
     return await page(
         request,
         caller,
@@ -144,6 +146,7 @@ async def show_order(
         order=order,
         turn_on=following_turn_on(order, placed),
         notices=await notice_of(caller, preceding_shut_off(order, placed) or order),
+        lacks_turn_on=any(each.order_id == order_id for each in left_off),
         wanted_day=dag,
         wanted_crew=lag,
         crews=crews,

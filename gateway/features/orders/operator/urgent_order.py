@@ -8,6 +8,8 @@ from urllib.parse import quote
 
 from fastapi import Query, Request, Response
 
+from gateway.features.orders.operator.orders import all_orders
+from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, access_to
 from gateway.ui.firm_choice import find_firms, named_firm
 from gateway.ui.forms import on_refusal, read_form, submit
@@ -38,11 +40,12 @@ async def show_form(
     """
     form = await read_form(request)
     reference = form.text("incident") or hendelse
-    rules, zones, firms, incident = await asyncio.gather(
+    rules, zones, firms, incident, water_off = await asyncio.gather(
         caller.call(GetOrderRules()),
         caller.call(ListZones(outlines=False)),
         find_firms(caller, form.text("orgnr")),
         _incident(caller, reference),
+        or_none(all_orders(caller, water_off=True)),
     )
     return await page(
         request,
@@ -52,6 +55,7 @@ async def show_form(
         zones=zones.items,
         firms=firms,
         incident=incident,
+        water_off=water_off,
     )
 
 
@@ -68,7 +72,7 @@ async def register(request: Request, caller: Planner) -> Response:
         request,
         caller,
         RegisterUrgentOrder,
-        **form.texts("kind", "place", "zone", "incident"),
+        **form.texts("kind", "place", "zone", "incident", "shut_off_id"),
         orgnr=await named_firm(caller, form),
         details=form.texts("description", "on_site"),
     )

@@ -84,6 +84,8 @@ class UrgentOrderRegistered(OrderEvent):
     zone_email: str = ""
     incident: str = ""
     """Reference of the incident that caused the order."""
+    needs_application: bool = True
+    """False for a turn-on that was added to its shut-off's case."""
 
 
 class OrderRouted(OrderEvent):

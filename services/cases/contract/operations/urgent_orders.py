@@ -16,6 +16,9 @@ class RegisterUrgentOrder(Command[OrderView]):
 
     `details` must include a description and an on-site contact. Raises NoSuchZone, KindNotOffered,
     AnswerMissing; a firm that is not approved is also rejected.
+
+    A turn-on at a place where the water is off for that firm is added to the shut-off's case, and
+    needs no application. If that case has an open turn-on, it is returned instead.
     """
 
     access = staff("zone_operator", "duty_officer")
@@ -28,4 +31,8 @@ class RegisterUrgentOrder(Command[OrderView]):
     details: OrderDetails
     incident: str = Field(default="", max_length=60)
     """Reference of the incident that caused the order."""
+    shut_off_id: str = Field(default="", max_length=60)
+    """For a turn-on, the shut-off that it ends. It decides the firm, the place and the zone, and
+    `details` may be empty. Raises OrderNotFound, and ActionNotOpen if the water is on.
+    """
     urgent: Literal[True] = True

@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 from services.cases.case.urgent_work import application_after, begin_draft
+from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.orders import UrgentOrderRegistered
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.cases.contract.order_errors import AnswerMissing, KindNotOffered
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.zone_errors import NoSuchZone
+from services.cases.domain.order_moves import OPEN
+from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import identity, order_rules, zones
+from services.cases.orders.outages import still_off
+from services.cases.orders.pairs import ends
+from services.cases.store import identity, order_rules, orders, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -21,6 +26,8 @@ def register_urgent_order(request: RegisterUrgentOrder, work: Work) -> OrderView
     Raises InvalidRequest unless the firm is approved, NoSuchZone, KindNotOffered, AnswerMissing.
     """
     utility, session = work.actor.utility, work.session
+    if request.kind == "turn_on" and request.shut_off_id:
+        return _add_turn_on(request, LockedOrder.load(work, request.shut_off_id))
     missing = [name for name in ("description", "on_site") if not getattr(request.details, name)]
     if missing:
         errors = [FieldError(field=f"details.{name}", code="required") for name in missing]
@@ -30,6 +37,10 @@ def register_urgent_order(request: RegisterUrgentOrder, work: Work) -> OrderView
     firm = identity.find_approved_firm(session, utility, request.orgnr)
     if firm is None:
         raise InvalidRequest(errors=[FieldError(field="orgnr", code="no_approved_firm")])
+    if request.kind == "turn_on" and (
+        found := _find_shut_off(work, firm.ref.firm_id, request.place)
+    ):
+        return _add_turn_on(request, LockedOrder.load(work, found.id))
     application = application_after(work, request.kind)
     if application is None:
         raise KindNotOffered(kind=request.kind)
@@ -45,4 +56,37 @@ def register_urgent_order(request: RegisterUrgentOrder, work: Work) -> OrderView
     )
     order = LockedOrder.place(draft, request, number, for_firm=firm.ref)
     order.emit(UrgentOrderRegistered, zone_email=order.zone_email, incident=request.incident)
+    return order.view()
+
+
+def _find_shut_off(work: Work, firm_id: str, place: str) -> WorkOrder | None:
+    """Return the firm's shut-off at this street address, if the water is still off."""
+
+    def key(address: str) -> str:
+        return "".join(address.partition(",")[0].casefold().split())
+
+    there = (x for x in orders.list_done_shut_offs(work, firm_id) if key(x.place) == key(place))
+    return next(
+        (x for x in there if x in still_off(orders.list_of_case(work.session, x.case_id))), None
+    )
+
+
+def _add_turn_on(request: RegisterUrgentOrder, shut_off: LockedOrder) -> OrderView:
+    case, work, off = shut_off.case, shut_off.work, shut_off.row
+    placed = orders.list_of_case(work.session, off.case_id)
+    if off not in still_off(placed):
+        raise ActionNotOpen(action="order_work", status=off.status, reason="status")
+    for row in placed:
+        if row.kind == "turn_on" and row.status in OPEN and ends(row, off, placed):
+            return LockedOrder(case, row).view()
+    number = order_rules.next_number(order_rules.lock(work.session, off.utility), work.now)
+    order = LockedOrder.place(case, request, number, for_firm=off.firm)
+    case.note("order_work", order.facts())
+    case.update_waiting_on()
+    order.emit(
+        UrgentOrderRegistered,
+        zone_email=order.zone_email,
+        incident=request.incident,
+        needs_application=False,
+    )
     return order.view()

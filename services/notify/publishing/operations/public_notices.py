@@ -106,7 +106,6 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     starts_at, ends_at = times(
         request.kind, start, request.ends_at, work.now, of_order=bool(draft.order_id)
     )
-    words = words_for(work, request.kind, request.area, starts_at, ends_at)
     draft.kind, draft.area, draft.starts_at, draft.ends_at = (
         request.kind,
         request.area,
@@ -114,6 +113,7 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
         ends_at,
     )
     draft.shapes = request.model_dump()["shapes"]
+    words = words_for(work, draft)
     draft.title, draft.lead, draft.advice = words.title, words.lead, words.advice
     draft.note = {language: text for language, text in request.note.items() if text}
     draft.revision, draft.written_at = draft.revision + 1, work.now
@@ -139,7 +139,7 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
     if RULES[draft.kind].two_persons and draft.writer_id == work.actor.user_id:
         raise SecondPersonNeeded
     times(draft.kind, draft.starts_at, draft.ends_at, work.now, of_order=bool(draft.order_id))
-    if words_for(work, draft.kind, draft.area, draft.starts_at, draft.ends_at).lead != draft.lead:
+    if words_for(work, draft).lead != draft.lead:
         raise PublicNoticeOvertaken
     before = _published(work, draft.follows) if draft.follows else None
     if before and before.followed_at is not None:

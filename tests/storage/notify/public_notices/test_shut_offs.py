@@ -243,3 +243,38 @@ def test_moved_notice_drops_the_end_of_a_rejected_turn_on(
 def test_draft_names_the_street_only(known: Driver, place: str, area: str) -> None:
     known.consume(changed(10).model_copy(update={"place": place}))
     assert notices(known)[0].area == area
+
+
+def test_notice_loses_the_end_of_a_turn_on_that_is_withdrawn(announced: Driver) -> None:
+    announced.consume(changed(11, ends_at=at(6, 14), end_confirmed=True))
+    announced.consume(changed(12))
+    assert notices(announced)[0].ends_at is None
+    announced.consume(changed(13, "off", starts_at=at(3, 12)))
+    assert "Vi vet ennå ikke" in notices(announced)[0].lead["nb"]
+
+
+@pytest.mark.parametrize(("phase", "after"), [("restored", ["water_back"]), ("confirmed", [])])
+def test_notice_outlasts_its_expected_end_while_the_water_is_off(announced, phase, after) -> None:
+    turn_on = {"ends_at": at(6, 14), "end_confirmed": True}
+    announced.consume(changed(11, "off", starts_at=at(3, 12), **turn_on))
+    set_time(announced, at(6, 15))
+    assert shown(announced) == ["acute_closure"]
+    announced.consume(changed(12, phase, **turn_on))
+    assert shown(announced) == after
+
+
+@pytest.mark.parametrize("phase", ["cancelled", "postponed"])
+def test_cancellation_names_the_day_of_the_shut_off(announced: Driver, phase: str) -> None:
+    announced.consume(changed(11, phase))
+    assert "torsdag 6. mars" in texts(announced)[0]
+
+
+@pytest.mark.parametrize("overlaps", [True, False])
+def test_water_is_not_back_where_another_shut_off_lasts(announced: Driver, overlaps: bool) -> None:
+    shapes = notices(announced)[0].shapes if overlaps else []
+    other = WritePublicNotice(kind="acute_closure", area="Torget", shapes=shapes)
+    write_and_publish(announced, other)
+    texts(announced)
+    announced.consume(changed(11, "restored"))
+    assert len(texts(announced)) == (0 if overlaps else 1)
+    assert ("Torget" in notices(announced)[0].lead["nb"]) is overlaps

@@ -27,7 +27,7 @@ class Order:
 @pytest.mark.parametrize(("other", "needless"), [("sent", False), ("rejected", True)])
 def test_turn_on_is_needed_while_any_shut_off_is_active(other: OrderStatus, needless: bool) -> None:
     orders = [Order("shut_off", status, THURSDAY) for status in ("cancelled", other)]
-    assert Water(orders).leaves_nothing_to_turn_on is needless
+    assert Water(orders).awaits_shut_off is not needless
 
 
 def test_plan_is_backwards_only_if_the_shut_off_is_later() -> None:

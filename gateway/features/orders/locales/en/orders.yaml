@@ -58,6 +58,8 @@ orders:
   waiting_none: No orders are waiting.
   week_none: No orders this week.
   water_off: The water is off here
+  register_turn_on: Register a turn-on
+  urgent_turn_on: "To turn the water back on at one of these places, open its shut-off:"
   water_off_help: No time is set for turning it back on. Arrange this with the firm.
   reject_anyway: Reject anyway
   complete_anyway: The work was done early

@@ -58,6 +58,8 @@ orders:
   waiting_none: Ingen bestillinger venter.
   week_none: Ingen bestillinger denne uken.
   water_off: Vannet er stengt her
+  register_turn_on: Registrer påsetting
+  urgent_turn_on: "Skal vannet på igjen et av disse stedene, registrerer du det på stengingen:"
   water_off_help: Det er ikke avtalt når det skal på igjen. Avtal det med foretaket.
   reject_anyway: Avvis likevel
   complete_anyway: Arbeidet er utført før tiden

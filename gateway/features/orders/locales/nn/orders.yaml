@@ -58,6 +58,8 @@ orders:
   waiting_none: Ingen bestillingar ventar.
   week_none: Ingen bestillingar denne veka.
   water_off: Vatnet er stengt her
+  register_turn_on: Registrer påsetjing
+  urgent_turn_on: "Skal vatnet på att på ein av desse stadene, registrerer du det på stenginga:"
   water_off_help: Det er ikkje avtalt når det skal på att. Avtal det med føretaket.
   reject_anyway: Avvis likevel
   complete_anyway: Arbeidet er utført før tida

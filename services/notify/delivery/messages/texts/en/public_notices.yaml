@@ -4,6 +4,8 @@ public_notice:
   open_ended: "from {starts}. We do not know yet when it will be back"
   expected: "We expect the water to be back on {ends}."
   open: "We do not know yet when the water will be back."
+  still_off: "Another shut-off still applies to: {areas}. The water is not back there."
+  concerns: "This concerns the shut-off on {starts}."
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
   planned_closure:
     title: "The water will be shut off: {area}"

@@ -1,0 +1,29 @@
+"""Which of a case's shut-offs a turn-on order ends."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, datetime
+
+from services.cases.domain.deadlines import local_day
+from services.cases.model import WorkOrder
+from services.chassis.norway import at_local_time
+
+
+def ends(turn_on: WorkOrder, shut_off: WorkOrder, placed: Sequence[WorkOrder]) -> bool:
+    """Return whether the turn-on is meant for this shut-off, without comparing their times.
+
+    One that was ordered together with a shut-off is only for those of that shut-off's day.
+    """
+    own = [x for x in placed if x.kind == "shut_off" and x.created_at == turn_on.created_at]
+    return not own or _day(shut_off) in map(_day, own)
+
+
+def last_start(row: WorkOrder) -> datetime | None:
+    """Return the start of the order's window, or of the one that it was postponed from."""
+    logged = (entry.window for entry in reversed(row.log) if entry.window)
+    return row.starts_at or next((at_local_time(each.day, each.from_) for each in logged), None)
+
+
+def _day(row: WorkOrder) -> date:
+    return local_day(last_start(row) or row.created_at)

@@ -141,3 +141,14 @@ def test_a_chapter_about_several_case_types_leaves_out_those_that_are_not_offere
     text = life.town.shown("/hjelp/under-saken", "a") + life.town.shown("/hjelp/tilknytning", "a")
     offered = ("Reviderte planer", "Dispensasjon", "Midlertidig tilknytning", "Brannhydranter")
     assert [each in text for each in offered] == [True, False, True, False]
+
+
+@pytest.mark.parametrize(
+    ("code", "slug", "text"),
+    [("SAN", "tilknytning", "bunnledningsplan"), ("VMAL", "vannmaler", "på startsiden")],
+)
+def test_a_shared_chapter_leaves_out_its_main_case_type_too(life, code, slug, text):
+    assert text in life.town.shown(f"/hjelp/{slug}", "a")
+    life.others.call(SetRules(not_offered=[code]))
+
+    assert text not in life.town.shown(f"/hjelp/{slug}", "a")

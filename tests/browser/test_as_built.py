@@ -124,6 +124,8 @@ def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
     file: Any = {"name": "feil.sos", "mimeType": "text/plain", "buffer": survey(dimension="Ø40")}
     page.locator("#del-survey input[type=file]").set_input_files(file)
     expect(page.locator("#del-survey .file[data-state=accepted]")).to_be_attached()
+    phone.reveal("#del-survey textarea")
+    page.fill("#del-survey textarea", "Målt i åpen grøft.")
     phone.press("Meld ferdig")
     page.click("#ferdig [type=submit]")
 
@@ -131,6 +133,9 @@ def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
     page.fill("[name=built]", "Vi la 40 mm.")
     page.click("#ferdig [type=submit]")
     expect(page.locator("#ferdig")).to_have_count(0)
+    phone.open(f"/saker/{case_id}/dokumentasjon")
+    expect(page.locator("#del-survey-status")).to_contain_text("Målt i åpen grøft.")
+    expect(page.locator("#del-survey textarea")).to_have_value("")
 
 
 def test_a_wrong_survey_is_flagged_corrected_and_exported(

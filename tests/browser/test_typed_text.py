@@ -281,3 +281,24 @@ def test_tab_takes_over_live_updates_from_a_logged_out_tab(
         caseworker.log_in(*STAFF["caseworker"])
         caseworker.post(f"/cases/{case}/messages", {"text": "Vi ringer i morgen."})
     expect(new.page.locator("#meldinger")).to_contain_text("Vi ringer i morgen.")
+
+
+def test_choice_in_an_added_field_is_shown_as_unsent_when_the_field_is_gone(
+    new_client: NewWindow, testbed: Description, case: str
+) -> None:
+    with Visitor(testbed, "operator") as caseworker:
+        caseworker.log_in(*STAFF["caseworker"])
+        caseworker.act(case, "request_information", missing=[{"code": "clarify", "text": "Hvem?"}])
+    firm = new_client()
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case}")
+    firm.page.fill("#mangler .item textarea", WORDS)
+    firm.press("Endre noe annet")
+    firm.page.select_option("[name=other_field]", "owner_kind")
+    firm.press("Vis feltet")
+    choice = firm.page.locator("#endre-annet [type=radio]:not([checked])").first
+    label = choice.evaluate("input => input.labels[0].textContent")
+    choice.check(force=True)
+    firm.open("/saker")
+    firm.open(f"/saker/{case}")
+
+    expect(firm.page.locator(".typed", has_text="ble ikke sendt")).to_contain_text(label)

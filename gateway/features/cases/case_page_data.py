@@ -23,6 +23,7 @@ from services.cases.contract.operations.overview import MarkCaseSeen
 from services.cases.contract.operations.pages import LoadCasePage
 from services.cases.contract.types.case import CaseView, TimelineEntry
 from services.cases.contract.types.catalogue import CaseTypeView
+from services.cases.contract.types.completion import built_remark
 from services.cases.contract.types.deficiencies import SubmissionView
 from services.cases.contract.types.dialogue import Dialogue
 from services.cases.contract.types.pages import CasePageContent
@@ -59,6 +60,7 @@ class CasePageData:
             "type": self.type,
             "timeline": self.timeline,
             "supplemented": any(entry.action == "supplement" for entry in self.timeline),
+            "built_remark": built_remark((each.action, each.facts) for each in self.timeline),
             "sent_later": self._sent_later,
             "dialogue": self.dialogue,
             "asked_by": self._requested_by,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, datetime
 
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.form_check import condition_holds
@@ -34,10 +34,25 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
         if begins(terms, before, status) and condition_holds(terms.shown_when, shown):
             known = [duty for duty in case.after_approval.duties if duty.terms.code == terms.code]
             if not any(duty.answered_at is None or terms.every_months is None for duty in known):
-                begun = case.row.completed_on or local_day(case.work.now)
-                named = shown.get(terms.counted_from)
-                counted_from = date.fromisoformat(named) if named else None
-                _add(case, terms, first_day(terms, begun, counted_from))
+                _add(case, terms, _first_day(case, terms))
+
+
+def list_from_approval(case: GuardedCase) -> list[tuple[DutyTerms, datetime]]:
+    """Return the obligations that an approval gives, with their deadlines, also for a proposal."""
+    shown = case.type.visible(case.row.form)
+    stored = sorted(case.after_approval.duties, key=lambda each: each.due_at)
+    known = {each.terms.code: each.due_at for each in stored}
+    return [
+        (terms, known.get(terms.code) or due_at(_first_day(case, terms)))
+        for terms in (case.work_terms.duties if case.work_terms else ())
+        if terms.follows == "approval" and condition_holds(terms.shown_when, shown)
+    ]
+
+
+def _first_day(case: GuardedCase, terms: DutyTerms) -> date:
+    begun = case.row.completed_on or local_day(case.work.now)
+    named = case.type.visible(case.row.form).get(terms.counted_from)
+    return first_day(terms, begun, date.fromisoformat(named) if named else None)
 
 
 def find_open(case: GuardedCase, duty_id: str) -> Duty:

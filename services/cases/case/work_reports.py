@@ -7,6 +7,7 @@ from datetime import datetime
 from services.cases.case import obligations
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
+from services.cases.contract.types.completion import built_remark
 from services.cases.domain.transitions.base import APPROVED, TO_BE_BUILT
 from services.cases.store import cases
 
@@ -34,7 +35,6 @@ def undo(case: LockedCase, reason: str) -> None:
 
 
 def remark(case: GuardedCase) -> str:
-    """Return what the firm wrote about the work when it last reported it as completed."""
+    """Return what the firm last wrote about the completed work."""
     history = cases.list_history(case.work.session, case.row.id) if case.row.completed_on else ()
-    reports = [each.facts.get("reason") for each in history if each.action == "deliver_completion"]
-    return str(reports[-1] or "") if reports else ""
+    return built_remark((each.action, each.facts) for each in history)

@@ -44,14 +44,24 @@ def answers_for_receipt(
 
 
 def technical_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, Texts]]:
-    """Return the label and value of the answers that specify the work, without its descriptions."""
+    """Return the label and value of the answers that specify the work, without its descriptions.
+
+    Dates are included only for a temporary permit: its start, and what obligations count from.
+    """
+    duties = case_type.definition.work.duties if case_type.definition.work else []
+    ends = {each.counted_from for each in duties} & values.keys()
+    period = {*ends, "planned_start"} if ends else set()
     steps = (each for each in case_type.definition.steps if each.key not in _COMMON_STEPS)
     return [
         (field.label, {x: format_answer(field, values[field.name], {}, x) for x in LANGUAGES})
         for step in steps
         for field in step.fields
         if field.name in values
-        and (field.type in _TECHNICAL_TYPES or field.name.endswith("meter_number"))
+        and (
+            field.type in _TECHNICAL_TYPES
+            or field.name in period
+            or field.name.endswith("meter_number")
+        )
     ]
 
 

@@ -172,6 +172,12 @@ def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
         yield texts("decision.start_by", day=show_date(last_day(permit.start_by), language))
     if permit and (demanded := list(_documentation(permit, texts))):
         yield "\n".join([texts("decision.documentation"), *(f"– {each}" for each in demanded)])
+    for label, due_at, months in permit.duties if permit else ():
+        duty, day = label.get(language) or label["nb"], show_date(last_day(due_at), language)
+        if months:
+            yield texts("decision.recurring_duty", duty=duty, day=day, months=months)
+        else:
+            yield texts("decision.duty", duty=duty, day=day)
     if content.fee:
         yield texts("decision.fee", amount=show_number(content.fee.total_ore / 100, language, 2))
 

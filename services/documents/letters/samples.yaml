@@ -38,6 +38,9 @@ decision:
       documentation: [{nb: Innmåling, nn: Innmåling, en: Survey}]
       optional_documentation: [{nb: Trykkprøving, nn: Trykkprøving, en: Pressure test}]
       start_by: 2029-03-12T23:00:00Z
+      duties:
+        - [{nb: Måleren leveres tilbake, nn: Målaren blir levert tilbake, en: The meter is returned}, *later, null]
+        - [{nb: Årsrapport, nn: Årsrapport, en: Annual report}, *later, 12]
   - {outcome: approved_with_conditions, conditions: [*written], client: {kind: person, name: Kari Kunde},
      permit: {answers: [], documentation: [], conditions_to_document: 1, start_by: null}}
   - {outcome: refused, appeal_body: {nb: Klagenemnda, nn: Klagenemnda, en: The appeals board}}

@@ -9,10 +9,13 @@ import pytest
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
     DeliverCompletion,
+    DeliverFinalDocumentation,
     DeliverItem,
     ReturnDocumentation,
 )
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.fees import GetInvoiceBasis
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.meters import ReportMeterWork
 from services.cases.contract.operations.reading import GetCase
 
@@ -100,3 +103,38 @@ def test_a_corrected_meter_number_gives_a_new_completion_letter(life):
     life.others.call(ReportMeterWork(case_id=case_id, new_meter_number="777123", sure=True))
 
     assert "777123" in life.town.letter(case_id, "completion")
+
+
+@pytest.mark.parametrize(
+    ("text", "is_shielded"),
+    [("Lagt om til 32 mm", False), ("Lagt om til 32 mm", True), ("", False)],
+)
+def test_the_firm_corrects_what_it_built_when_it_delivers_again(life, text, is_shielded):
+    case = report_completion(life, "La 40 mm")
+    item = case.checklist.items[0].item
+    life.others.call(ReturnDocumentation(**life.on, returned=[{"item": item, "reason": "Legg om"}]))
+    life.others.call(DeliverItem(**life.on, item=item, text="Rettet"), "a")
+    assert "La 40 mm</textarea>" in life.town.get("a", f"/saker/{case.case_id}/dokumentasjon").text
+
+    life.others.call(DeliverFinalDocumentation(**life.on, text=text), "a")
+    if is_shielded:
+        life.shield(life.town.entries()[-1].document_id)
+        assert text not in life.town.get("a", f"/saker/{case.case_id}").text
+    life.others.call(ApproveDocumentation(**life.on, sure=True))
+
+    letter = life.town.letter(case.case_id, "completion")
+    assert "La 40 mm" not in letter
+    assert ("Lagt om til 32 mm" in letter) is (bool(text) and not is_shielded)
+
+
+def test_a_temporary_permit_states_its_period_and_its_obligations(life):
+    period = {"planned_start": "2027-02-01", "planned_end": "2027-03-01"}
+    on = {"case_id": life.town.submit("MIDL", **period).case_id}
+    life.others.call(AssignCase(**on))
+    life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    life.others.call(DecideCase(**on), "approver")
+
+    letter = life.town.letter(on["case_id"], "decision")
+    assert "Fra og med 1. februar 2027 Til og med 1. mars 2027" in letter
+    assert "Måleren leveres tilbake. Fristen er 15. mars 2027." in letter
+    assert "må starte senest" not in letter

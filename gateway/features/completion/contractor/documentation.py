@@ -10,7 +10,14 @@ from gateway.features.cases.case_page_data import case_page_data
 from gateway.features.cases.contractor.case import case_page
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller, Contractor
-from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
+from gateway.ui.forms import (
+    PostedForm,
+    on_refusal,
+    read_form,
+    submit,
+    validate,
+    with_idempotency_key,
+)
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
 from gateway.ui.uploads import upload_files
@@ -45,6 +52,13 @@ async def deliver_item(request: Request, caller: Contractor, case_id: str, item:
     documents = form.all(field) + await upload_files(
         request, caller, form.files(f"{item}.files"), case_id=case_id, answers=item, field=field
     )
+    await _deliver(caller, form, case_id, item, documents)
+    return redirect(f"/saker/{case_id}/dokumentasjon#del-{item}")
+
+
+async def _deliver(
+    caller: Caller, form: PostedForm, case_id: str, item: str, documents: list[str]
+) -> None:
     taken_at = form.instant(f"{item}.taken_at")
     values = {
         "case_id": case_id,
@@ -58,7 +72,6 @@ async def deliver_item(request: Request, caller: Contractor, case_id: str, item:
     except (InvalidRequest, RemoteRefusal) as refusal:
         refusal.errors = [_in_form_of(item, each) for each in refusal.errors]
         raise
-    return redirect(f"/saker/{case_id}/dokumentasjon#del-{item}")
 
 
 def _in_form_of(item: str, error: FieldError) -> FieldError:
@@ -82,7 +95,7 @@ async def take_back_file(request: Request, caller: Contractor, case_id: str, ite
 async def report_done(request: Request, caller: Contractor, case_id: str) -> Response:
     """Report the work as complete. Missing documentation can follow later."""
     form = await read_form(request)
-    await _deliver_uploads(caller, case_id)
+    await _deliver_unsent(caller, form, case_id)
     completed_on = form.text("completed_on") or None
     await submit(
         request,
@@ -96,17 +109,18 @@ async def report_done(request: Request, caller: Contractor, case_id: str) -> Res
     return redirect(f"/saker/{case_id}#status")
 
 
-async def _deliver_uploads(caller: Caller, case_id: str) -> None:
-    """Deliver the files that were uploaded to an item whose own button was not pressed.
+async def _deliver_unsent(caller: Caller, form: PostedForm, case_id: str) -> None:
+    """Deliver the files and the note of each item whose own button was not pressed.
 
     Raises InvalidRequest if the firm should first see how such a survey compares with the permit.
     """
     values, surveys = (await case_page_data(caller, case_id)).values, []
-    for each in values["unsent_items"]:
-        if usable := [x for x in values["unsent"][each.item] if x.state != "rejected"]:
+    for each in values["case"].checklist.items:
+        usable = [x for x in values["unsent"].get(each.item, ()) if x.state != "rejected"]
+        has_note = form.text(f"{each.item}.text").split() not in ([], each.text.split())
+        if each.status != "approved" and (usable or has_note):
             ids = [x.document_id for x in usable]
-            delivery = DeliverItem(case_id=case_id, item=each.item, document_ids=ids)
-            await replace(caller, key=new_id()).call_with_retry(delivery, "DocumentNotReady")
+            await _deliver(replace(caller, key=new_id()), form, case_id, each.item, ids)
             surveys += usable if each.kind == SURVEY_KIND else []
     if not surveys:
         return
@@ -118,8 +132,11 @@ async def _deliver_uploads(caller: Caller, case_id: str) -> None:
 
 
 @router.post("/saker/{case_id}/lever")
-@on_refusal(show_documentation)
+@on_refusal(show_documentation, text="built")
 async def send_documentation(request: Request, caller: Contractor, case_id: str) -> Response:
     """Submit the complete final documentation for the utility's review."""
-    await submit(request, caller, DeliverFinalDocumentation, case_id=case_id)
+    form = await read_form(request)
+    is_edited = form.text("built").split() != form.text("built_before").split()
+    text = form.text("built") if is_edited else None
+    await submit(request, caller, DeliverFinalDocumentation, case_id=case_id, text=text)
     return redirect(f"/saker/{case_id}#status")

@@ -42,6 +42,9 @@ function entries() {
   return own ? names(own, `${PREFIX}${person}:`).map((name) => [name, read(name)]).filter(([, entry]) => entry) : [];
 }
 
+// Return every tab's entries for the form that posts to this path.
+export const entriesOf = (action) => entries().filter(([name]) => name.startsWith(`${PREFIX}${person}:${action}#`));
+
 export const ownEntries = () => entries().filter(([name]) => name.endsWith(`@${tab}`));
 
 // Lock an entry while its page is open, so that other tabs do not take it over.

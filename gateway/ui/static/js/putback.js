@@ -1,6 +1,6 @@
 // Restores saved form input after a reload, a crash, a login or an edit conflict. Input whose field no longer exists is
 // shown as text.
-import { hold, storageKeyOf, ownEntries, read, remove, takeOver, write } from "./device.js";
+import { entriesOf, hold, storageKeyOf, ownEntries, read, remove, takeOver, write } from "./device.js";
 import { refresh } from "./refreshing.js";
 import { addRow } from "./repeat.js";
 import { SKIPPED, TICKED, answersOf, isFromHere, saveInput, same } from "./typed.js";
@@ -58,14 +58,14 @@ function restore(form) {
   addMissingRows(form, Object.keys(entry.answers));
   const there = answersOf(form);
   let changed = restoreFiles(form, entry.files);
-  for (const [field, { now, before, text }] of Object.entries(entry.answers)) {
+  for (const [field, { now, before, text, labels = [] }] of Object.entries(entry.answers)) {
     if (there[field] && same(there[field].now, now)) continue;
     const othersWrote = text && !compared && there[field]?.now.some(Boolean) && !same(there[field].now, before);
     if (there[field] && !othersWrote) {
       fill(form, field, now);
       changed = true;
     } else {
-      if (text) entry.left.push(...now.filter(Boolean));
+      entry.left.push(...(text ? now.filter(Boolean) : labels));
       delete entry.answers[field];
     }
   }
@@ -87,12 +87,25 @@ function restore(form) {
   if (changed && !compared) form.prepend(noteOf("typed-back", name));
 }
 
+// Show the unsent input of other forms that this form also submits. It is deleted once this form is accepted.
+function carryOver(form) {
+  for (const part of form.querySelectorAll("[data-carried-from]")) {
+    const fields = [...part.querySelectorAll("[name]")];
+    for (const [name, entry] of entriesOf(part.dataset.carriedFrom)) {
+      for (const field of fields) field.defaultValue ||= entry.answers[field.name]?.now[0] ?? "";
+      form.addEventListener("submit", () => write(name, { ...entry, key: form.elements.key.value, sent: "pressed" }));
+    }
+    part.hidden = !fields.some((field) => field.value);
+  }
+}
+
 export function saveInputOnChange(root) {
   for (const form of root.querySelectorAll("form[method=post]:not([data-unkept])")) {
     if (form.dataset.typed) continue;
     form.dataset.typed = "1";
     for (const kind of ["input", "change", "save-now"]) form.addEventListener(kind, () => saveInput(form));
     hold(storageKeyOf(form));
+    carryOver(form);
     restore(form);
   }
 }

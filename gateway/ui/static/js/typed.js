@@ -14,6 +14,12 @@ function valuesOf(field) {
   return [[...field.selectedOptions], first.length ? first : [...field.options].slice(0, 1)].map((chosen) => chosen.map((option) => option.value));
 }
 
+// Describe a choice in a field that a reload removes, so that it can be shown as unsent.
+function labelOf(field) {
+  const chosen = field.selectedOptions?.[0] ?? field.labels[0];
+  return `${field.closest("[data-added-field]").dataset.addedField}: ${chosen?.textContent.trim() ?? field.value}`;
+}
+
 export function answersOf(form) {
   const answers = {};
   for (const field of form.elements) {
@@ -22,6 +28,7 @@ export function answersOf(form) {
     const answer = (answers[field.name] ??= { now: [], before: [], text: !field.options && !field.matches(TICKED) });
     answer.now.push(...now);
     answer.before.push(...before);
+    if (!answer.text && now.length && field.closest("[data-added-field]")) (answer.labels ??= []).push(labelOf(field));
   }
   return answers;
 }

@@ -293,9 +293,11 @@ def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) 
     DocumentationIncomplete.
     """
     case = on_behalf.load(work, request)
-    case.apply("deliver_final_documentation")
+    facts = {} if request.text is None else {"reason": request.text}
+    case.apply("deliver_final_documentation", facts=facts)
     case.row.due_at = None
-    case.emit(DocumentationDelivered)
+    record = records.of_step(case.last_step, subject="supplement") if request.text else None
+    case.emit(DocumentationDelivered, record=record)
     return case.view()
 
 

@@ -122,6 +122,8 @@ class DeliverFinalDocumentation(ApplicantRequest, FirmMove):
     """
 
     action = "deliver_final_documentation"
+    text: Annotated[str, Field(max_length=4000), Lines] | None = None
+    """Replaces the completion report's text about what was built. None leaves it unchanged."""
 
 
 class ReturnDocumentation(StaffMove):

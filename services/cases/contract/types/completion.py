@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Annotated
 
@@ -187,3 +188,14 @@ class ReturnedItem(Message):
 
     item: str = Field(max_length=60)
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+
+
+def built_remark(steps: Iterable[tuple[str, Mapping[str, object]]]) -> str:
+    """Return the completion report's text as corrected, from a history's actions and facts."""
+    remark: object = ""
+    for action, facts in steps:
+        if action == "deliver_completion":
+            remark = facts.get("reason")
+        elif action == "deliver_final_documentation":
+            remark = facts.get("reason", remark)
+    return str(remark or "")

@@ -75,6 +75,8 @@ class PermitSummary(Message):
     conditions_to_document: int = 0
     """How many of the conditions, from the first, the firm must document."""
     start_by: datetime | None
+    duties: list[tuple[Texts, datetime, int | None]] = []
+    """The label, next deadline and interval in months of each obligation from the approval."""
 
 
 class DeemedGrant(Message):

@@ -172,7 +172,7 @@ work:
   done_words: You can upload any missing documentation later.
   completed_on: When was the work completed?
   differs: Was anything built differently from what was approved?
-  differs_help: Describe the differences, or leave blank.
+  differs_help: Describe the differences, or leave blank. The text is printed in the completion letter.
   mended: The inspection failed. What have you fixed?
   mended_help: If the trench is still open, order a new inspection instead.
   keep_open: Do not backfill the trench until we have inspected it again.

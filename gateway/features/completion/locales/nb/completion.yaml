@@ -172,7 +172,7 @@ work:
   done_words: Dokumentasjon som mangler, kan dere levere etterpå.
   completed_on: Når ble arbeidet ferdig?
   differs: Ble noe bygd annerledes enn det som er godkjent?
-  differs_help: Skriv hva, eller la feltet stå tomt.
+  differs_help: Skriv hva, eller la feltet stå tomt. Teksten kommer med i ferdigbrevet.
   mended: Befaringen var ikke i orden. Hva har dere rettet?
   mended_help: Er grøften fortsatt åpen, bestill heller ny befaring.
   keep_open: Ikke fyll igjen grøften før vi har sett på den på nytt.

@@ -172,7 +172,7 @@ work:
   done_words: Dokumentasjon som manglar, kan de levere etterpå.
   completed_on: Når vart arbeidet ferdig?
   differs: Vart noko bygd annleis enn det som er godkjent?
-  differs_help: Skriv kva, eller la feltet stå tomt.
+  differs_help: Skriv kva, eller la feltet stå tomt. Teksten kjem med i ferdigbrevet.
   mended: Synfaringa var ikkje i orden. Kva har de retta?
   mended_help: Er grøfta framleis open, bestill heller ny synfaring.
   keep_open: Ikkje fyll att grøfta før vi har sett på ho på nytt.

@@ -71,6 +71,7 @@ wording:
     due: Reply deadline
     duties: Remaining obligations
     duty: The obligation
+    months: Number of months
     ends: End time
     expected: Sentence about when we will answer
     filename: File name

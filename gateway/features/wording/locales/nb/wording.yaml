@@ -71,6 +71,7 @@ wording:
     due: Svarfrist
     duties: Plikter som gjenstår
     duty: Plikten
+    months: Antall måneder
     ends: Sluttidspunkt
     expected: Setning om når vi svarer
     filename: Filnavn

@@ -71,6 +71,7 @@ wording:
     due: Svarfrist
     duties: Plikter som står att
     duty: Plikta
+    months: Talet på månader
     ends: Sluttidspunkt
     expected: Setning om når vi svarer
     filename: Filnamn

@@ -96,6 +96,8 @@ decision:
   start_by: The work must start by {day}, or the approval lapses.
   documentation: "When the work is complete, you must deliver:"
   document_conditions: "Evidence of compliance with condition {numbers}"
+  duty: "{duty}. Due by {day}."
+  recurring_duty: "{duty}. Due by {day}, and then every {months} months."
   document_optional: "If applicable: {items}"
   fee: The listed fee for the case is NOK {amount}, including any VAT.
 appeal:

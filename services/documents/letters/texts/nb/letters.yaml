@@ -96,6 +96,8 @@ decision:
   start_by: Arbeidet må starte senest {day}. Ellers faller godkjenningen bort.
   documentation: "Når arbeidet er ferdig, skal dere levere:"
   document_conditions: "Dokumentasjon på at vilkår {numbers} er fulgt"
+  duty: "{duty}. Fristen er {day}."
+  recurring_duty: "{duty}. Fristen er {day}, og deretter hver {months}. måned."
   document_optional: "Hvis det er aktuelt: {items}"
   fee: Gebyret for saken er {amount} kr etter prislisten, medregnet eventuell mva.
 appeal:

@@ -96,6 +96,8 @@ decision:
   start_by: Arbeidet må starte seinast {day}. Elles fell godkjenninga bort.
   documentation: "Når arbeidet er ferdig, skal de levere:"
   document_conditions: "Dokumentasjon på at vilkår {numbers} er følgt"
+  duty: "{duty}. Fristen er {day}."
+  recurring_duty: "{duty}. Fristen er {day}, og deretter kvar {months}. månad."
   document_optional: "Om det er aktuelt: {items}"
   fee: Gebyret for saka er {amount} kr etter prislista, medrekna eventuell mva.
 appeal:

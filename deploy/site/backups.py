@@ -18,17 +18,27 @@ from deploy.local.output import echo
 from deploy.site import starting
 from deploy.site.compose import RUN, compose
 from deploy.site.folder import SiteFolder
+from services.chassis.objects.folder import SUFFIX
 
 _WHOLE = re.compile(r" (\d{4}-\d\d-\d\dT\d{6})/contents\.json$", re.M)
 _ONLY_BACKUPS = ("--include=/objects/***", "--include=/????-??-??T??????/***", "--exclude=*")
+_STORED_FILES = ("--include=/objects/", "--include=/objects/**/", f"--include=/objects/**{SUFFIX}")
+_EXPECTED = ("objects", "????-??-??T??????", "lost+found", "[.@#]*")
+"""What an unused destination may hold: an interrupted copy, and a disk's or NAS's own folders."""
 NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
 _NOT_COPIED = "The backups could not be copied to"
+
+
+def run_tool(site: SiteFolder, *arguments: str) -> None:
+    """Run the backup tool. A plain `compose run` may recreate the database under the portal."""
+    compose(site, "up", "--detach", "--wait", "--no-recreate", "postgres")
+    compose(site, *RUN, "--no-deps", "backup", *arguments)
 
 
 def backup(site: SiteFolder, *arguments: str) -> None:
     """Take a backup, and copy the backups if the site has a destination. Record a failure."""
     if arguments not in ((), ("save",)):
-        compose(site, *RUN, "backup", *arguments)
+        run_tool(site, *arguments)
         return
     if site.facts.get("awaits_restore"):
         raise CannotStart("The restore has not finished, so there is nothing to back up.")
@@ -37,7 +47,7 @@ def backup(site: SiteFolder, *arguments: str) -> None:
         if not site.backups.is_dir():
             advice = "Mount its disk, or run `site up` to create it."
             raise CannotStart(f"The backup folder {site.backups} is missing. {advice}")
-        compose(site, *RUN, "backup")
+        run_tool(site)
         if destination := site.facts.get("copy_to"):
             failure = f"{_NOT_COPIED} {destination}."
             _copy_again(site, destination)
@@ -53,8 +63,10 @@ def copy(site: SiteFolder, destination: str) -> None:
     if not (own := site.backup_names):
         raise CannotStart(f"There is no backup in {site.backups}. Run `site backup` first.")
     _require_other_disk(site, destination)
-    _rsync("--exclude=*", f"{site.backups}/", destination)  # creates the folder
+    _rsync("--no-perms", "--exclude=*", f"{site.backups}/", destination)  # creates the folder
     there = _names_at(destination)
+    if not there and (other := _other_content(destination)):
+        raise CannotStart(f"{destination} also holds {other[0]}. Name an empty folder.")
     if there and destination != site.facts.get("copy_to") and set(there).isdisjoint(own):
         raise CannotStart(f"{destination} has backups of another site. Name an empty folder.")
     _update(site, destination, there)
@@ -95,8 +107,8 @@ def _update(site: SiteFolder, destination: str, there: list[str]) -> None:
     if is_needed or not Backups(site.backups).has_every_file():
         echo("Some backups are missing or incomplete on this host, so nothing was deleted there.")
     else:
-        retained = (f"--exclude=/{name}/" for name in own)
-        _rsync("--delete", "--existing", *retained, *_ONLY_BACKUPS, *places)
+        expired = (f"--include=/{name}/***" for name in missing)
+        _rsync("--delete", "--existing", *expired, *_STORED_FILES, "--exclude=*", *places)
         site.remember(mirrored_to=destination)
 
 
@@ -167,6 +179,11 @@ def _names_at(place: str) -> list[str]:
     """Return the complete backups in a folder, oldest first."""
     listed = _rsync("--list-only", "--exclude=/objects", "--exclude=/*/*/", place)
     return sorted(_WHOLE.findall(listed))
+
+
+def _other_content(place: str) -> list[str]:
+    listed = _rsync("--list-only", "--exclude=/*/*", *(f"--exclude=/{x}" for x in _EXPECTED), place)
+    return [name for line in listed.splitlines() if (name := line.split(maxsplit=4)[-1]) != "."]
 
 
 def _rsync(*arguments: str) -> str:

@@ -140,14 +140,14 @@ def run(site: SiteFolder, chosen: argparse.Namespace, rest: list[str]) -> int:
             with site.locked():
                 starting.up(site, force=chosen.force)
         case "upgrade":
-            compose(site, *RUN, "backup")
+            backups.run_tool(site)
             starting.upgrade(site)
         case "backup":
             backups.backup(site, *rest)
         case "copy-backups":
             backups.copy(site, chosen.destination)
         case "check-backup":
-            compose(site, *RUN, "backup", "check", *chosen.name.split())
+            backups.run_tool(site, "check", *chosen.name.split())
         case "restore":
             _remember_places(site, chosen)
             with site.locked():

@@ -206,3 +206,35 @@ def test_a_problem_is_mailed_once_and_so_is_its_end(mails, monkeypatch, problem)
     alarm, resolved = mails
     assert problem in alarm.replace("=\r\n", "")
     assert "Subject: Resolved" in resolved
+
+
+def test_a_destination_with_other_content_is_refused_and_unchanged():
+    init(*FLAGS)
+    saved(1)
+    Path("nas/kart").mkdir(parents=True)
+    Path("nas").chmod(0o775)
+    with pytest.raises(CannotStart, match="kart"):
+        commands.main(["copy-backups", "nas"])
+
+    assert (names("nas"), Path("nas").stat().st_mode & 0o777) == ({"kart"}, 0o775)
+
+
+@pytest.mark.parametrize("file", ["objects/kummer/kum12.sos", "2020-01-01T010000/mine.txt"])
+def test_the_copy_deletes_nothing_but_backups(file):
+    init(*FLAGS)
+    saved(1)
+    commands.main(["copy-backups", "nas"])
+    Path("nas", file).parent.mkdir()
+    Path("nas", file).touch()
+
+    assert commands.main(["backup"]) == 0
+    assert Path("nas", file).exists()
+
+
+@pytest.mark.parametrize("command", ["backup", "check-backup"])
+def test_a_backup_does_not_recreate_the_running_database(command):
+    init(*FLAGS)
+    commands.main([command])
+
+    start, run = calls()[-2:]
+    assert ("--no-recreate" in start, "--no-deps" in run) == (True, True)

@@ -148,12 +148,13 @@ def test_typed_answers_survive_a_refused_setting(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("status", "endings"), [(0, ["backup", "restore", "--ff-only", "up"]), (3, ["backup"])]
+    ("status", "endings"),
+    [(0, ["postgres", "backup", "restore", "--ff-only", "up"]), (3, ["postgres", "backup"])],
 )
 def test_an_upgrade_needs_a_backup_first(
     monkeypatch: pytest.MonkeyPatch, status: int, endings: list[str]
 ) -> None:
     init(*FLAGS)
-    monkeypatch.setenv("STATUS", str(status))
+    monkeypatch.setenv("FAILS", "backup" if status else "none")
     assert commands.main(["upgrade"]) == status
     assert [each.split()[-1] for each in Path("calls").read_text().splitlines()] == endings

@@ -8,7 +8,7 @@ from services.cases.contract.types.orders import OrderView
 
 
 def following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | None:
-    """Return the turn-on that ends a shut-off: the first valid one placed with it or after it.
+    """Return the turn-on that ends a shut-off: the first done since, or else the next to come.
 
     One that was ordered with a shut-off on another day belongs to that one.
     """
@@ -16,10 +16,15 @@ def following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | 
     ids = [each.order_id for each in valid]
     if order.kind != "shut_off" or order.order_id not in ids:
         return None
-    later = valid[ids.index(order.order_id) :]
+    if order.status == "done":
+        done = (x for x in valid if x.kind == "turn_on" and x.status == "done")
+        if since := [each for each in done if each.log[-1].at >= order.log[-1].at]:
+            return min(since, key=lambda each: each.log[-1].at)
+    later = valid[ids.index(order.order_id) :] if order.window else valid
     others = [each for each in later if each.kind == "shut_off" and _day(each) != _day(order)]
     taken = {_placed_at(each) for each in others} - {_placed_at(order)}
-    return next((x for x in later if x.kind == "turn_on" and _placed_at(x) not in taken), None)
+    coming = (x for x in later if x.kind == "turn_on" and x.status != "done")
+    return next((each for each in coming if _placed_at(each) not in taken), None)
 
 
 def _placed_at(order: OrderView) -> datetime | None:

@@ -43,7 +43,7 @@ from services.cases.fees import charges
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
 from services.cases.orders.outages import outages_of, still_off
-from services.cases.orders.pairs import ends
+from services.cases.orders.pairs import ends, is_backwards
 from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -305,7 +305,10 @@ class LockedOrder(VisibleOrder):
 
     def ensure_water_in_order(self) -> None:
         """Raise NoWorkThatDay if the water would be turned on before it is shut off."""
-        if self.row.kind in {"shut_off", "turn_on"} and self.water.is_planned_backwards:
+        if self.row.kind not in {"shut_off", "turn_on"}:
+            return
+        placed = orders.list_of_case(self.work.session, self.row.case_id)
+        if Water(placed).is_planned_backwards or is_backwards(self.row, placed):
             code = "before_shut_off" if self.row.kind == "turn_on" else "after_turn_on"
             raise NoWorkThatDay(errors=[FieldError(field="wanted.date", code=code)])
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 
 from services.cases.domain.deadlines import local_day
+from services.cases.domain.order_moves import OPEN
 from services.cases.model import WorkOrder
 from services.chassis.norway import at_local_time
 
@@ -17,6 +18,13 @@ def ends(turn_on: WorkOrder, shut_off: WorkOrder, placed: Sequence[WorkOrder]) -
     """
     own = [x for x in placed if x.kind == "shut_off" and x.created_at == turn_on.created_at]
     return not own or _day(shut_off) in map(_day, own)
+
+
+def is_backwards(order: WorkOrder, placed: Sequence[WorkOrder]) -> bool:
+    """Return whether the pair that this order was placed in has its turn-on first."""
+    pair = [x for x in placed if x.created_at == order.created_at and x.status in OPEN]
+    kinds = [kind for _, kind in sorted((x.starts_at, x.kind) for x in pair if x.starts_at)]
+    return kinds == ["turn_on", "shut_off"]
 
 
 def last_start(row: WorkOrder) -> datetime | None:

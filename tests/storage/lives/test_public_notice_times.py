@@ -167,3 +167,29 @@ def test_a_turn_on_that_is_phoned_in_ends_the_shut_off(life, open_ended, from_it
     assert (open_ended.notice.kind, left_off(life)) == ("water_back", [])
     assert open_ended.order("turn_on").number in life.town.shown(f"/saker/{off.case.case_id}", "a")
     assert "send inn meldingen" not in str(life.town.mail_to("post@a.example"))
+
+
+def test_an_earlier_shut_off_does_not_let_a_turn_on_move_before_its_own(life, open_ended):
+    life.order("a", "shut_off", weekday(12))
+    open_ended.ids["later"] = life.case.orders[-1].order_id
+
+    with pytest.raises(RemoteRefusal, match="NoWorkThatDay"):
+        open_ended.do(orders.MoveOrder, "later", wanted=WantedTime(day=weekday(11), from_=time(8)))
+
+
+def test_a_new_shut_off_does_not_show_a_turn_on_that_was_done_before_it(life):
+    outage = Outage(life)
+    outage.do(orders.CompleteOrder, "shut_off")
+    outage.do(orders.RejectOrder, "turn_on", reason="Ring oss", sure=True)
+    off = outage.order("shut_off")
+    form = {"orgnr": off.firm.orgnr, "kind": "turn_on", "place": "A", "shut_off_id": off.order_id}
+    page = life.town.post("/bestillinger/haster", form).headers["location"]
+    outage.ids["turn_on"] = page.rpartition("/")[2]
+    outage.do(orders.CompleteOrder, "turn_on")
+    wanted = WantedTime(day=weekday(12), from_=time(8))
+    new = life.call(
+        "a", orders.PlaceOrder(**life.on, kind="shut_off", details=off.details, wanted=wanted)
+    )
+
+    assert page in life.town.get("staff", f"/bestillinger/{off.order_id}").text
+    assert page not in life.town.get("staff", f"/bestillinger/{new.order_id}").text

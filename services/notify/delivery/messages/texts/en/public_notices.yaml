@@ -4,7 +4,7 @@ public_notice:
   open_ended: "from {starts}. We do not know yet when it will be back"
   expected: "We expect the water to be back on {ends}."
   open: "We do not know yet when the water will be back."
-  still_off: "Another shut-off still applies to: {areas}. The water is not back there."
+  still_off: "This does not concern the other shut-off ({areas}), which has its own notice."
   concerns: "This concerns the shut-off on {starts}."
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
   planned_closure:

@@ -4,7 +4,7 @@ public_notice:
   open_ended: "fra {starts}. Vi vet ennå ikke når det er tilbake"
   expected: "Vi regner med at vannet er tilbake {ends}."
   open: "Vi vet ennå ikke når vannet er tilbake."
-  still_off: "En annen stenging gjelder fortsatt: {areas}. Der er vannet ikke tilbake."
+  still_off: "Dette gjelder ikke den andre stengingen ({areas}), som har sin egen melding."
   concerns: "Dette gjelder stengingen {starts}."
   still_boil: "Kokevarselet gjelder fortsatt: {areas}. Kok det du skal bruke til mat og drikke der."
   planned_closure:

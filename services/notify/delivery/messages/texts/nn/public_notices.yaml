@@ -4,7 +4,7 @@ public_notice:
   open_ended: "frå {starts}. Vi veit enno ikkje når det er tilbake"
   expected: "Vi reknar med at vatnet er tilbake {ends}."
   open: "Vi veit enno ikkje når vatnet er tilbake."
-  still_off: "Ei anna stenging gjeld framleis: {areas}. Der er vatnet ikkje tilbake."
+  still_off: "Dette gjeld ikkje den andre stenginga ({areas}), som har si eiga melding."
   concerns: "Dette gjeld stenginga {starts}."
   still_boil: "Kokevarselet gjeld framleis: {areas}. Kok det du skal bruke til mat og drikke der."
   planned_closure:

@@ -27,6 +27,7 @@ from services.cases.contract.types.completion import built_remark
 from services.cases.contract.types.deficiencies import SubmissionView
 from services.cases.contract.types.dialogue import Dialogue
 from services.cases.contract.types.pages import CasePageContent
+from services.chassis.clock import OSLO
 from services.documents.contract.operations import ListDocuments
 from services.documents.contract.types import DocumentView
 
@@ -61,6 +62,7 @@ class CasePageData:
             "timeline": self.timeline,
             "supplemented": any(entry.action == "supplement" for entry in self.timeline),
             "built_remark": built_remark((each.action, each.facts) for each in self.timeline),
+            "is_completed_before_decision": self._is_completed_before_decision,
             "sent_later": self._sent_later,
             "dialogue": self.dialogue,
             "asked_by": self._requested_by,
@@ -87,6 +89,12 @@ class CasePageData:
             "manholes": self.count_manholes(),
             "actions": {action.name: action for action in self.case.actions},
         }
+
+    @property
+    def _is_completed_before_decision(self) -> bool:
+        day, decision = self.case.checklist.completed_on, self.case.decision
+        decided_at = decision.decided_at if decision else None
+        return bool(day and decided_at and day < decided_at.astimezone(OSLO).date())
 
     @property
     def _sent_later(self) -> list[TimelineEntry]:

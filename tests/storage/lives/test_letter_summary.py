@@ -138,3 +138,14 @@ def test_a_temporary_permit_states_its_period_and_its_obligations(life):
     assert "Fra og med 1. februar 2027 Til og med 1. mars 2027" in letter
     assert "Måleren leveres tilbake. Fristen er 15. mars 2027." in letter
     assert "må starte senest" not in letter
+
+
+@pytest.mark.parametrize(("day", "warns"), [("2026-12-20", True), ("2027-01-04", False)])
+def test_both_sides_see_a_completion_date_from_before_the_approval(life, day, warns):
+    life.approve()
+    life.others.call(DeliverCompletion(**life.on, completed_on=day), "a")
+
+    for who in ("a", "staff"):
+        page = life.town.shown(f"/saker/{life.town.case_id}", who)
+        assert "Arbeidet er meldt utført" in page
+        assert ("Det er før vedtaket" in page) is warns

@@ -172,6 +172,8 @@ work:
   done_words: You can upload any missing documentation later.
   completed_on: When was the work completed?
   differs: Was anything built differently from what was approved?
+  reported_done_on: The work is reported as done on {day}.
+  before_decision: That is before the decision. If the date is wrong, the caseworker can cancel the report.
   differs_help: Describe the differences, or leave blank. The text is printed in the completion letter.
   mended: The inspection failed. What have you fixed?
   mended_help: If the trench is still open, order a new inspection instead.

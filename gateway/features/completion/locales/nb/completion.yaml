@@ -172,6 +172,8 @@ work:
   done_words: Dokumentasjon som mangler, kan dere levere etterpå.
   completed_on: Når ble arbeidet ferdig?
   differs: Ble noe bygd annerledes enn det som er godkjent?
+  reported_done_on: Arbeidet er meldt utført {day}.
+  before_decision: Det er før vedtaket. Er datoen feil, kan saksbehandleren annullere ferdigmeldingen.
   differs_help: Skriv hva, eller la feltet stå tomt. Teksten kommer med i ferdigbrevet.
   mended: Befaringen var ikke i orden. Hva har dere rettet?
   mended_help: Er grøften fortsatt åpen, bestill heller ny befaring.

@@ -172,6 +172,8 @@ work:
   done_words: Dokumentasjon som manglar, kan de levere etterpå.
   completed_on: Når vart arbeidet ferdig?
   differs: Vart noko bygd annleis enn det som er godkjent?
+  reported_done_on: Arbeidet er meldt utført {day}.
+  before_decision: Det er før vedtaket. Er datoen feil, kan sakshandsamaren annullere ferdigmeldinga.
   differs_help: Skriv kva, eller la feltet stå tomt. Teksten kjem med i ferdigbrevet.
   mended: Synfaringa var ikkje i orden. Kva har de retta?
   mended_help: Er grøfta framleis open, bestill heller ny synfaring.

@@ -17,8 +17,8 @@ ROLES: list[StaffRole] = [each for each in get_args(StaffRole) if each != "audit
 
 
 async def decision_types(caller: Caller) -> list[CaseTypeSummary]:
-    """Return the offered case types in which a decision is proposed and then approved."""
-    catalogue = await caller.call(ListCaseTypes(utility=caller.utility))
+    """Return the case types in which a decision is proposed and then approved."""
+    catalogue = await caller.call(ListCaseTypes(utility=caller.utility, not_offered=True))
     return [each for each in catalogue.items if each.has_approval]
 
 

@@ -118,7 +118,11 @@ async def _options(caller: Caller, code: str) -> dict[str, Any]:
     zones, people = await asyncio.gather(
         caller.call(ListZones(outlines=False)), caller.call(ListCaseworkers())
     )
-    case_type = await caller.call(GetCaseType(utility=caller.utility, code=code)) if code else None
+    case_type = (
+        await caller.call(GetCaseType(utility=caller.utility, code=code, not_offered=True))
+        if code
+        else None
+    )
     return {"zones": zones.items, "caseworkers": people.items, "case_type": case_type}
 
 

@@ -23,7 +23,7 @@ Administrator = Annotated[Caller, operator("administrator")]
 @router.get("/oppsett/eier")
 async def show_owner_types(request: Request, caller: Administrator) -> Response:
     rules = await caller.call(GetRules(utility=caller.utility))
-    types = await caller.call(ListCaseTypes(utility=caller.utility))
+    types = await caller.call(ListCaseTypes(utility=caller.utility, not_offered=True))
     options = [
         (each.code, each.title[caller.language]) for each in types.items if each.has_approval
     ]

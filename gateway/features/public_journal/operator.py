@@ -27,7 +27,7 @@ async def show_settings(request: Request, caller: Archivist) -> Response:
     """Show whether the journal is published, from which day and with what delay."""
     settings, catalogue = await asyncio.gather(
         caller.call(GetPublicJournalSettings()),
-        caller.call(ListCaseTypes(utility=caller.utility, ex_officio=True)),
+        caller.call(ListCaseTypes(utility=caller.utility, ex_officio=True, not_offered=True)),
     )
     # A chosen type that is no longer offered must stay chosen when the form is saved.
     types = {code: code for code in (*settings.omitted_types, *settings.types_without_address)}

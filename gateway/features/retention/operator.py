@@ -32,7 +32,7 @@ async def show_retention(request: Request, caller: Reader, cursor: str = "") -> 
     rules, disposals, catalogue = await asyncio.gather(
         caller.call(ListRetentionRules()),
         caller.call(ListDisposals(cursor=cursor)),
-        caller.call(ListCaseTypes(utility=caller.utility, ex_officio=True)),
+        caller.call(ListCaseTypes(utility=caller.utility, ex_officio=True, not_offered=True)),
     )
     return await page(
         request,

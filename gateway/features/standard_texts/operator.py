@@ -50,7 +50,7 @@ async def show_texts(request: Request, caller: Reader, code: ChosenType) -> Resp
     """List the standard texts by kind, for all case types or one."""
     texts, catalogue = await asyncio.gather(
         caller.call(ListStandardTexts(type=code)),
-        caller.call(ListCaseTypes(utility=caller.utility)),
+        caller.call(ListCaseTypes(utility=caller.utility, not_offered=True)),
     )
     return await page(
         request,
@@ -109,11 +109,12 @@ async def set_in_use(request: Request, caller: Editor, text_id: str, code: Chose
 
 async def _form_page(request: Request, caller: Caller, text: StandardText, code: str) -> Response:
     """Render a text's form, with the questions of the chosen case type or the text's first one."""
-    catalogue = await caller.call(ListCaseTypes(utility=caller.utility))
+    catalogue = await caller.call(ListCaseTypes(utility=caller.utility, not_offered=True))
     requested = code or next(iter(text.types), "")
     fields = {}
     if requested:
-        fields = fields_of(await caller.call(GetCaseType(utility=caller.utility, code=requested)))
+        wanted = GetCaseType(utility=caller.utility, code=requested, not_offered=True)
+        fields = fields_of(await caller.call(wanted))
     return await page(
         request,
         caller,

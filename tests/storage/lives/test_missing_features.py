@@ -20,7 +20,7 @@ from tests.journeys.test_modules import LINK, VARYING
 PROMISES = {
     "duty_centre": r"vaktsentral|duty centre|akutte meldinger:|\(/hendelser|\(/akutt",
     "orders": r"bestiller de(?:re)? (?:fr[aå]|det på) sak|bestiller arbeid"
-    r"|order work on|place an order on",
+    r"|order work on|place an order on|må bestille før|what to order",
     "seminars": r"fagdag|seminar",
     "news": r"nyhetene|nyhenda|\(/nyheter",
     "practice": r"\(/oving",
@@ -72,10 +72,11 @@ OWN_MESSAGES = {
 
 
 @pytest.mark.parametrize("off", [*MODULES, "sms"])
-def test_no_other_features_mail_or_letter_promises_what_is_missing(off):
+def test_no_other_features_message_or_letter_promises_what_is_missing(off):
     own = OWN_MESSAGES.get(off, ()) + (OWN_MESSAGES["duty_centre"] if off == "sms" else ())
+    channels = ["email"] if off == "sms" else ["email", "sms"]
     texts = {
-        file: str(yaml.safe_load(file.read_text()).get("email", ""))
+        file: str([*map(yaml.safe_load(file.read_text()).get, channels)])
         for file in (ROOT / "services/notify/delivery/messages").glob("*/??.yaml")
         if not file.parent.name.startswith(own)
     }
@@ -152,3 +153,18 @@ def test_a_shared_chapter_leaves_out_its_main_case_type_too(life, code, slug, te
     life.others.call(SetRules(not_offered=[code]))
 
     assert text not in life.town.shown(f"/hjelp/{slug}", "a")
+
+
+@pytest.mark.parametrize(
+    "path", ["/oppsett/vedtak", "/oppsett/eier", "/journal/offentlig", "/kassasjon"]
+)
+def test_settings_still_list_a_case_type_that_is_switched_off(life, path):
+    life.others.call(SetRules(not_offered=["MIDL"]))
+
+    assert 'value="MIDL"' in life.town.get("staff", path).text
+
+
+def test_a_standard_text_opens_although_its_case_type_is_switched_off(life):
+    life.others.call(SetRules(not_offered=["PASL-FETT"]))
+
+    assert life.town.get("staff", "/standardtekster/basis-grease").status_code == 200

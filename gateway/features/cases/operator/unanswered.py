@@ -78,6 +78,9 @@ async def show_statistics(
 async def _step_titles(caller: Caller, codes: Collection[str]) -> dict[tuple[str, str], Texts]:
     """Return the latest step titles by case type and step key, omitting unavailable types."""
     found = await asyncio.gather(
-        *(or_none(caller.call(GetCaseType(utility=caller.utility, code=code))) for code in codes)
+        *(
+            or_none(caller.call(GetCaseType(utility=caller.utility, code=code, not_offered=True)))
+            for code in codes
+        )
     )
     return {(each.code, step.key): step.title for each in found if each for step in each.steps}

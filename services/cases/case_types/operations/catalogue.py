@@ -37,7 +37,7 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
         for case_type in case_types.list_newest(
             session, utility, work.now, ex_officio=request.ex_officio
         )
-        if case_type.definition.code not in chosen.not_offered
+        if (request.not_offered or case_type.definition.code not in chosen.not_offered)
         and not (there and {*there}.isdisjoint(case_type.definition.professions))
     ]
     searched = bool(request.q.strip())
@@ -83,7 +83,8 @@ def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
     session, utility = work.session, request.utility
     handling_time = fee = None
     if request.version is None:
-        utility_rules.ensure_offered(session, utility, request.code)
+        if not request.not_offered:
+            utility_rules.ensure_offered(session, utility, request.code)
         case_type = case_types.get_to_apply_for(session, utility, request.code, work.now)
         handling_time = published_times.by_type(session, utility).get(request.code)
         fee = charges.prices_at(session, utility, work.now).get(case_item(request.code))

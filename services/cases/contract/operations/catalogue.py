@@ -23,6 +23,8 @@ class ListCaseTypes(Query[Catalogue]):
     q: Annotated[str, Field(max_length=100), OneLine] = ""
     ex_officio: bool = False
     """Whether to add the types of case that only the utility starts."""
+    not_offered: bool = False
+    """Whether to add those that are switched off. Settings still apply to their cases."""
 
 
 class FindOldForm(Query[OldForm]):
@@ -57,3 +59,5 @@ class GetCaseType(Query[CaseTypeView]):
     utility: str
     code: str
     version: int | None = None
+    not_offered: bool = False
+    """Whether to return the newest version also if the type is switched off."""

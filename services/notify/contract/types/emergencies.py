@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Literal, Self
+from typing import Annotated, ClassVar, Literal, Self
 
 from pydantic import AfterValidator, Field, model_validator
 from pydantic_core import PydanticCustomError
@@ -41,7 +41,7 @@ class FoundPlace(Place):
             raise PydanticCustomError("place_missing", "No place is given")
         return self
 
-    says_something = has_content
+    says_something: ClassVar = has_content
     """Deprecated name of `has_content`."""
 
 

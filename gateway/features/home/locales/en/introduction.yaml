@@ -16,7 +16,7 @@ introduction:
     help_words: Every page has a help link at the top. You can also ask a question in your own words.
   operator:
     do: All case information in one place
-    do_words: Applications, notices, orders and incidents arrive here, and firms can follow your progress.
+    do_words: Applications and notices arrive here, and firms can follow your progress.
     find: Go straight to your work
     find_words: When you log in, you see what needs your attention. Everything else is in the menu.
     help: Need help?

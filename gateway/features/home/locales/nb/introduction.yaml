@@ -16,7 +16,7 @@ introduction:
     help_words: Øverst på hver side er det en lenke til hjelp for akkurat den siden. Du kan også spørre med dine egne ord.
   operator:
     do: Alt om sakene er samlet her
-    do_words: Søknader, meldinger, bestillinger og hendelser kommer inn her, og foretakene følger med på det dere gjør.
+    do_words: Søknader og meldinger kommer inn her, og foretakene følger med på det dere gjør.
     find: Du kommer rett til arbeidet ditt
     find_words: Etter innlogging ser du det som venter på deg. Resten finner du i menyen.
     help: Står du fast?

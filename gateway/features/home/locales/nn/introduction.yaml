@@ -16,7 +16,7 @@ introduction:
     help_words: Øvst på kvar side er det ei lenkje til hjelp for akkurat den sida. Du kan også spørje med dine eigne ord.
   operator:
     do: Alt om sakene er samla her
-    do_words: Søknader, meldingar, bestillingar og hendingar kjem inn her, og føretaka følgjer med på det de gjer.
+    do_words: Søknader og meldingar kjem inn her, og føretaka følgjer med på det de gjer.
     find: Du kjem rett til arbeidet ditt
     find_words: Etter innlogging ser du det som ventar på deg. Resten finn du i menyen.
     help: Står du fast?

@@ -1,4 +1,4 @@
-sms: Your notice in case {number} is accepted. Check the case for what to order before you start. {link}
+sms: Your notice in case {number} is accepted. Read the case before you start. {link}
 email:
   subject: Your notice in case {number} has been accepted
   body: |

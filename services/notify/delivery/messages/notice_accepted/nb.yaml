@@ -1,4 +1,4 @@
-sms: "Meldingen i sak {number} er tatt til etterretning. Se hva dere må bestille før dere starter. {link}"
+sms: "Meldingen i sak {number} er tatt til etterretning. Les saken før dere starter. {link}"
 email:
   subject: 'Meldingen i sak {number} er tatt til etterretning'
   body: |

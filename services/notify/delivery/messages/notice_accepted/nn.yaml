@@ -1,4 +1,4 @@
-sms: "Meldinga i sak {number} er teken til etterretning. Sjå kva de må bestille før de startar. {link}"
+sms: "Meldinga i sak {number} er teken til etterretning. Les saka før de startar. {link}"
 email:
   subject: 'Meldinga i sak {number} er teken til etterretning'
   body: |

@@ -5,7 +5,6 @@ import pytest
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.reading import GetCase
-from services.cases.contract.operations.zones import SetZone
 
 
 @pytest.fixture
@@ -63,13 +62,3 @@ def test_a_property_outside_the_utilitys_area_is_refused(reply):
 
     [error] = refused.value.errors
     assert (error.field, error.code) == ("values.properties.0.kommunenr", "outside_area")
-
-
-def test_the_case_moves_to_the_zone_of_its_new_property(life, reply):
-    zone = {"name": "Nord", "email": "nord@vann.example", "phone": "+4755500011"}
-    ranges = [{"kommunenr": "5607", "gnr_from": 1, "gnr_to": 9}]
-    life.others.call(SetZone(code="ytre", ranges=ranges, **zone))
-    reply(properties=[{"kommunenr": "5607", "gnr": 8, "bnr": 112}])
-
-    case = life.call("staff", GetCase(**life.on))
-    assert (case.zone, case.status) == ("ytre", "supplemented")

@@ -17,7 +17,6 @@ from services.cases.contract.types.deficiencies import Answer
 from services.cases.deficiencies import other_changes
 from services.cases.domain.submissions import with_files
 from services.cases.model import LetterItem
-from services.cases.orders.rerouting import follow_property
 from services.cases.store import clocks, documents, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
@@ -77,7 +76,6 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         replaced=replaced,
         record=record,
     )
-    follow_property(case, before)
     return case.view()
 
 

@@ -31,8 +31,8 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.drafts.receiving import lock_followed_case, receive, refer
 from services.cases.drafts.withdrawal import withdraw
-from services.cases.orders.rerouting import follow_property
-from services.cases.store import case_types, identity, submissions
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.store import case_types, identity, submissions, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
@@ -116,7 +116,7 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
         raise InvalidForm(errors=[FieldError(field=x, code="answer_decided") for x in fixed])
     if case.type.case_field in changed and case.find_followed_case():
         raise InvalidForm(errors=[FieldError(field=case.type.case_field, code="reference_fixed")])
-    form_before = row.form
+    zone = _zone_of_property(case)
     case.set_form(form)
     step = case.note("correct_registration", {"reason": request.reason}, internal=True)
     record = records.of_step(step, rows=rows)
@@ -125,9 +125,8 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     if row.withheld and row.withheld.answers:
         row.withheld = row.withheld.with_answers({x: form[x] for x in changed if x in form})
     case.emit(RegistrationCorrected, record=record)
-    if request.within_area and case.type.property_field in changed:
-        _ensure_within_area(case)
-    follow_property(case, form_before)
+    if case.type.property_field in changed:
+        _follow_property(case, zone, within_area=request.within_area)
     if case.type.case_field in changed:
         _ensure_reference_holds(case)
         if followed := lock_followed_case(case):
@@ -149,6 +148,19 @@ def _changes(
         *((case.type.fields[x].label, shown(x, case.row.form), shown(x, form)) for x in changed),
     ]
     return [records.row(label, f"{old} → {new}") for label, old, new in pairs if old != new]
+
+
+def _zone_of_property(case: LockedCase) -> str:
+    return zones.route(case.work.session, case.row.utility, case.type.properties(case.row.form))
+
+
+def _follow_property(case: LockedCase, zone_before: str, *, within_area: bool) -> None:
+    """Move the case to the corrected property's zone, unless a person or a rule chose its own."""
+    if within_area:
+        _ensure_within_area(case)
+    if case.row.zone == zone_before != (zone := _zone_of_property(case)):
+        case.route(zone)
+        LockedOrder.route_all(case)
 
 
 def cancel_registration(request: CancelRegistration, work: Work) -> CaseView:

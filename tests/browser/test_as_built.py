@@ -124,7 +124,7 @@ def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
     file: Any = {"name": "feil.sos", "mimeType": "text/plain", "buffer": survey(dimension="Ø40")}
     page.locator("#del-survey input[type=file]").set_input_files(file)
     expect(page.locator("#del-survey .file[data-state=accepted]")).to_be_attached()
-    phone.reveal("#del-survey textarea")
+    phone.reveal("#f-survey-text")
     page.fill("#del-survey textarea", "Målt i åpen grøft.")
     phone.press("Meld ferdig")
     page.click("#ferdig [type=submit]")

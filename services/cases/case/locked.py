@@ -111,6 +111,8 @@ class LockedCase(VisibleCase):
         before = self.row.status
         transition = lifecycle.choose(context, action, outcome)
         self.refresh_names()
+        if context.actor.audience == "contractor" or (transition.target or before) not in ENDED:
+            self.release_from_leaver()
         if transition.target and before in transition.sources:
             self.row.status = transition.target
             if lifecycle.waiting_on(self.row.lifecycle, before) == "nobody":
@@ -205,6 +207,14 @@ class LockedCase(VisibleCase):
             side = "firm"
         row.waiting_on = side
         self.update_waiting_on()
+
+    def release_from_leaver(self) -> None:
+        """Unassign an ended case that needs attention again, if its caseworker has left since."""
+        row = self.row
+        person = row.caseworker if row.status in ENDED else None
+        if person and identity.has_left(self.work.session, row.utility, person.person_id):
+            row.caseworker, system = None, Actor.system("cases", row.utility)
+            self.note("unassign", {"caseworker": person.name}, actor=system)
 
     def refresh_names(self) -> None:
         """Store the current names of the case's people, and apply a firm rename or merger.

@@ -124,6 +124,8 @@ def _notify_staff(case: LockedCase, note: CaseMessage) -> None:
 def _notify_other_side(case: LockedCase, message: CaseMessage) -> None:
     session, own = case.work.session, message.side
     other: Side = "utility" if own == "firm" else "firm"
+    if own == "firm":
+        case.release_from_leaver()
     case.mark_unread_change(case.actor)
     store.cancel(session, case.row, own)
     store.schedule(session, case.row, other, case.work.now)

@@ -196,6 +196,12 @@ def list_people_of(session: Session, firm_id: str, utility: str) -> list[PersonR
     return [PersonRef(person_id=person.person_id, name=person.name) for person in people]
 
 
+def has_left(session: Session, utility: str, person_id: str) -> bool:
+    """Return whether the person is known to handle no more cases at the utility."""
+    person = session.get(KnownPerson, person_id)
+    return person is not None and not person.handles_cases_at(utility)
+
+
 def find_caseworker(session: Session, utility: str, person_id: str | None) -> PersonRef | None:
     """Return the person if they currently handle cases at the utility, else None."""
     person = session.get(KnownPerson, person_id) if person_id else None

@@ -90,14 +90,14 @@ def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
 
 
 def find_of_caseworker_who_left(session: Session, person_id: str) -> Sequence[str]:
-    """Return the ids of a person's open cases at utilities where they are not a caseworker."""
+    """Return a person's open or unanswered cases at utilities where they are not a caseworker."""
     person = session.get_one(KnownPerson, person_id, populate_existing=True)
     handles = person.active and "caseworker" in person.staff_roles
     return session.scalars(
         select(Case.id)
         .where(
             Case.caseworker_id == person_id,
-            Case.status.not_in(ENDED),
+            or_(Case.status.not_in(ENDED), Case.asked_at.is_not(None)),
             Case.utility.not_in(person.staff_of if handles else []),
         )
         .limit(BATCH_SIZE)

@@ -37,7 +37,13 @@ shift
 # Docker's builder is unavailable. The images are already built, or ON_BUILD provides them.
 [ "$*" = "--profile tools build" ] && exec sh -c "${ON_BUILD:-true}"
 for each; do shift; [ "$each" = --build ] || set -- "$@" "$each"; done
-exec docker-compose "$@"
+[ "$1 $2" = "run --rm" ] || exec docker-compose "$@"
+# Unlike Docker, podman's API reports the exit status 0 for a container that removes itself.
+shift 2
+docker-compose run --name "one-off-$$" "$@"
+status=$?
+podman --url "$DOCKER_HOST" rm --ignore --force "one-off-$$" >/dev/null
+exit $status
 """
 START_TIMEOUT = 20.0
 HEALTH_SECONDS = 2.0

@@ -93,7 +93,7 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
     lasting = (name for name, each in compose_services().items() if each["restart"] != "no")
     down = set(lasting) - {*left_out(site.settings), *running.split()}
     for name in sorted(down):
-        yield name, f"{name} is not running. Read its log, and run `./entreprenorportalen site up`."
+        yield name, f"{name} is not running. Read `site compose logs {name}`, and run `site up`."
     if not down and time.time() - site.facts.get("last_up", 0) > STARTUP_SECONDS:
         probe = ("python", "-c", _PROBE, *(f"{name}:{port}" for name, port in READY_AT.items()))
         failing = docker_output(site, "compose", "exec", "-T", "gateway", *probe)

@@ -131,6 +131,8 @@ def test_a_small_site_decides_a_case_and_is_restored_on_a_new_host():
         assert "0 differences" in checked
         assert "copied again" in checked
         typed.run(f"{SITE} copy-backups")
+        next((place / "backups").glob("*/cases.dump")).write_bytes(b"cut off")
+        assert typed.request(f"{SITE} check-backup")[0] == 1
         assert "add --yes" in typed.request(f"{SITE} restore")[1]
 
         remove_everything(environment)

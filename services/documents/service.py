@@ -61,6 +61,7 @@ from services.cases.contract.events.orders import (
     OrderProgressed,
     OrderRejected,
     OrderReopened,
+    UrgentOrderRegistered,
 )
 from services.cases.contract.events.owners import OwnerAnswered, RepairLetterOrdered
 from services.cases.contract.events.parties import FirmReplaced
@@ -163,6 +164,7 @@ class DocumentsService:
         OrderProgressed,
         OrderRejected,
         OrderReopened,
+        UrgentOrderRegistered,
         TimeRequested,
         TimeRequestSettled,
         MeterWorkReported,

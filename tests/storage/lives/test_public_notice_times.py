@@ -160,7 +160,9 @@ def test_a_turn_on_that_is_phoned_in_ends_the_shut_off(life, open_ended, from_it
     form |= {"shut_off_id": off.order_id} if from_its_page else {"description": "A", "on_site": "B"}
     assert "Registrer påsetting" in life.town.shown(f"/bestillinger/{off.order_id}")
 
+    entries = len(life.town.entries())
     [page] = {life.town.post("/bestillinger/haster", form).headers["location"] for _ in range(2)}
+    assert len(life.town.entries()) == entries + 1
     open_ended.ids["turn_on"] = page.rpartition("/")[2]
     open_ended.do(orders.CompleteOrder, "turn_on")
 

@@ -27,6 +27,7 @@ standard_texts:
     reason: New reason
     legal_basis: New legal basis
   languages: The firm gets the text in its own language, or in bokmål if there is no translation. Letters already sent do not change.
+  translations_hold: The text is right in every language
   name_in:
     nb: Name in bokmål
     nn: Name in nynorsk
@@ -60,6 +61,7 @@ standard_texts:
   is_retired: This text is retired and cannot be picked in cases.
 field:
   unknown_placeholder: The placeholder {name} does not exist for the selected case types. Correct or remove it.
+  translation_unchanged: You changed the text in another language, but not here. Correct it, empty the translation, or confirm that it is right.
   unknown_type: There is no case type {name}.
   unknown_question: None of the selected case types has the question {name}.
 refusal:

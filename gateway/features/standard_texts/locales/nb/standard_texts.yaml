@@ -27,6 +27,7 @@ standard_texts:
     reason: Ny begrunnelse
     legal_basis: Ny hjemmel
   languages: Foretaket får teksten på sitt språk, eller på bokmål hvis den ikke er oversatt. Brev som er sendt, endres ikke.
+  translations_hold: Teksten stemmer på alle språk
   name_in:
     nb: Navn på bokmål
     nn: Navn på nynorsk
@@ -60,6 +61,7 @@ standard_texts:
   is_retired: Teksten er tatt ut av bruk og kan ikke velges i saker.
 field:
   unknown_placeholder: Flettefeltet {name} finnes ikke for sakstypene du har valgt. Rett eller fjern det.
+  translation_unchanged: Du endret teksten på et annet språk, men ikke her. Rett den, tøm oversettelsen, eller bekreft at den stemmer.
   unknown_type: Sakstypen {name} finnes ikke.
   unknown_question: Ingen av sakstypene du har valgt, har spørsmålet {name}.
 refusal:

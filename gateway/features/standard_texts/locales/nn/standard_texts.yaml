@@ -27,6 +27,7 @@ standard_texts:
     reason: Ny grunngiving
     legal_basis: Ny heimel
   languages: Føretaket får teksten på sitt språk, eller på bokmål dersom han ikkje er omsett. Brev som er sende, blir ikkje endra.
+  translations_hold: Teksten stemmer på alle språk
   name_in:
     nb: Namn på bokmål
     nn: Namn på nynorsk
@@ -60,6 +61,7 @@ standard_texts:
   is_retired: Teksten er teken ut av bruk og kan ikkje veljast i saker.
 field:
   unknown_placeholder: Flettefeltet {name} finst ikkje for sakstypane du har valt. Rett eller fjern det.
+  translation_unchanged: Du endra teksten på eit anna språk, men ikkje her. Rett han, tøm omsetjinga, eller stadfest at han stemmer.
   unknown_type: Sakstypen {name} finst ikkje.
   unknown_question: Ingen av sakstypane du har valt, har spørsmålet {name}.
 refusal:

@@ -81,6 +81,8 @@ class OrderPlaced(OrderEvent):
 class UrgentOrderRegistered(OrderEvent):
     """The duty centre dispatched a crew for a firm that phoned; the firm must apply afterwards."""
 
+    unaudited: ClassVar[frozenset[str]] = OrderEvent.unaudited | {"needs_application"}
+
     zone_email: str = ""
     incident: str = ""
     """Reference of the incident that caused the order."""

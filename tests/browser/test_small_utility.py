@@ -115,7 +115,13 @@ def test_two_people_open_the_portal_and_one_decides_alone(
         today = clock.today().isoformat()
         away = {"stand_in_id": ids[KARI], "starts_on": today, "ends_on": today}
         staff.post("/operator/absences", {"person_id": ids[MAHTTE], **away})
-        approve(staff, firm := register_firm(applicant, mails))
+        waiting = kari.page.get_by_role("link", name="Foretak som venter")
+        expect(waiting).to_have_count(0)
+        firm = register_firm(applicant, mails)
+        kari.open("/")
+        expect(waiting).to_have_text("Foretak som venter: 1")
+        look(kari.page, "small-firm-waits")
+        approve(staff, firm)
         enrol_app(applicant, mails, firm.email)
         case_id = sent_in(applicant, "PASL-FETT", properties=[PROPERTY])["case_id"]
         staff.act(case_id, "assign")

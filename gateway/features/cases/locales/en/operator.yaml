@@ -1,4 +1,5 @@
 queue:
+  firms_waiting: "Firms that are waiting:"
   next: Next case
   title: Cases
   search: Search by case number, firm, client, address or text

@@ -1,4 +1,5 @@
 queue:
+  firms_waiting: "Foretak som venter:"
   next: Neste sak
   title: Saker
   search: Søk på saksnummer, foretak, tiltakshaver, adresse eller tekst

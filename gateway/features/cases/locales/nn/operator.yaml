@@ -1,4 +1,5 @@
 queue:
+  firms_waiting: "Føretak som ventar:"
   next: Neste sak
   title: Saker
   search: Søk på saksnummer, føretak, tiltakshavar, adresse eller tekst

@@ -20,7 +20,7 @@ from deploy.backup.folder import Backup, Backups, NoBackup
 from deploy.backup.snapshot import consistent_snapshot
 from deploy.postgres.roles import DATABASES
 from deploy.postgres.server import ProgramFailed, Server
-from services.chassis.objects import LAST_BACKUP, store_from
+from services.chassis.objects import LAST_BACKUP, hash_in, store_from
 
 
 class StillRunning(Exception):
@@ -48,12 +48,16 @@ def save(backups: Backups, now: datetime) -> str:
             name: databases.save(server, name, seen[name], backup.database(name))
             for name in DATABASES
         }
+        needed = databases.document_hashes(seen["documents"])
     files |= stored_files.copy_new(store, backups.objects)
+    missing = needed.difference(map(hash_in, files))
+    files |= stored_files.with_hashes(backups.objects, missing)  # so that the copies do not expire
     count = reports.save(spool, known, backup.reports)
-    backup.complete(files, contents)
+    backup.complete(files, contents, sorted(missing))
     store.put(LAST_BACKUP, [json.dumps({"at": now.isoformat()}).encode()])
     backups.delete_expired(now)
-    return f"Saved {backup.folder}: {_summary(contents)}, {len(files)} files, {count} reports."
+    saved = f"Saved {backup.folder}: {_summary(contents)}, {len(files)} files, {count} reports."
+    return "\n".join([saved, *(f"missing or damaged in the portal: {x}" for x in backup.missing)])
 
 
 def restore(backups: Backups, name: str) -> tuple[str, bool]:
@@ -104,6 +108,7 @@ def check(backups: Backups, name: str) -> tuple[str, bool]:
     store = store_from(os.environ["OBJECT_STORE"], create=False)
     damaged = stored_files.damaged(backups.objects, backup.files)
     lost = stored_files.repair(store, backups.objects, damaged)
+    lost += sorted(set(backup.missing).difference(map(hash_in, backup.files)))
     problems = [
         *(f"differs when restored: {x}" for x in databases.differences(backup.contents, contents)),
         *(f"missing or damaged in the backup: {key}" for key in lost),

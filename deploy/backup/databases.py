@@ -61,6 +61,14 @@ def contents(connection: Connection) -> Contents:
     return found
 
 
+def document_hashes(documents: Connection) -> set[str]:
+    """Return the SHA-256 of every accepted document's file. A new database has no tables yet."""
+    if ("document",) not in rows(documents, _TABLES):
+        return set()
+    accepted = "SELECT DISTINCT sha256 FROM document WHERE state = 'accepted' AND sha256 <> ''"
+    return {sha256 for (sha256,) in rows(documents, accepted)}
+
+
 def connected_clients(server: Server) -> list[str]:
     """Return the application names of the clients connected to the portal's databases."""
     with server.connected("postgres") as connection:

@@ -2,8 +2,8 @@
 
 - `objects/`: one copy of each stored file, shared by all backups.
 - `2026-12-23T010000/`: one backup. It holds a dump of each database, the emergency reports, the
-  lifeline's state, `files.json` (stored files and their sizes) and `contents.json`, which is
-  written last and marks the backup as complete.
+  lifeline's state, `files.json` (stored files and their sizes), `missing.json` and `contents.json`,
+  which is written last and marks the backup as complete.
 """
 
 from __future__ import annotations
@@ -62,9 +62,16 @@ class Backup:
     def contents(self) -> dict[str, Contents]:
         return dict(json.loads((self.folder / "contents.json").read_text()))
 
-    def complete(self, files: Sizes, contents: Mapping[str, Contents]) -> None:
+    @property
+    def missing(self) -> list[str]:
+        """The hashes of the documents' files that were missing or damaged in the portal's store."""
+        file = self.folder / "missing.json"
+        return list(json.loads(file.read_text())) if file.exists() else []
+
+    def complete(self, files: Sizes, contents: Mapping[str, Contents], missing: list[str]) -> None:
         """Write the manifest files that mark the backup as complete."""
         (self.folder / "files.json").write_text(json.dumps(files))
+        (self.folder / "missing.json").write_text(json.dumps(missing))
         draft = self.folder / "contents.json.new"
         draft.write_text(json.dumps(contents, indent=1))
         draft.rename(self.folder / "contents.json")

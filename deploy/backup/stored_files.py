@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 
 from services.chassis.objects import (
@@ -34,6 +34,11 @@ def copy_new(source: ObjectStore, target: ObjectStore) -> Sizes:
         with suppress(NoSuchObject, Damaged):
             found[listed.key] = _copy(source, target, listed.key, listed.size)
     return found
+
+
+def with_hashes(kept: ObjectStore, hashes: Collection[str]) -> Sizes:
+    """Return the objects that are stored under these SHA-256 hashes."""
+    return {x.key: x.size for x in kept.walk() if hash_in(x.key) in hashes} if hashes else {}
 
 
 def restore(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) -> list[str]:
@@ -72,11 +77,13 @@ def _is_intact(store: ObjectStore, key: str, size: int) -> bool:
 def _copy(source: ObjectStore, target: ObjectStore, key: str, size: int) -> int:
     """Copy one object and return its size.
 
-    Raises NoSuchObject, or Damaged after deleting the copy.
+    Raises NoSuchObject, or Damaged if the source is. An intact copy is never replaced.
     """
     known = target.head(key)
     if known is not None and known.size == size:
         return size
+    if known is not None and hash_in(key) and _is_intact(target, key, known.size):
+        raise Damaged(key)
     stored = target.put(key, source.get(key))
     if stored.size != size or hash_in(key) not in (None, stored.sha256):
         target.delete(key)

@@ -70,6 +70,9 @@ def _backups(site: SiteFolder) -> Iterator[Problem]:
         yield "backup", f"{site.backup_failure.read_text()} {advice}"
     elif time.time() - max(taken, default=site.facts["started"]) > MAX_BACKUP_AGE:
         yield "backup", f"No backup has been taken for more than a day. {advice}"
+    if taken and (missing := Backup(site.backups / site.backup_names[-1]).missing):
+        advice = "`site backup` names them; see deploy/runbook/StoredFileFaulty.md."
+        yield "files", f"Files that are missing or damaged in the portal: {len(missing)}. {advice}"
 
 
 def _disks(site: SiteFolder) -> Iterator[Problem]:

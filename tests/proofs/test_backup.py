@@ -16,6 +16,7 @@ import pytest
 from psycopg2.errors import LockNotAvailable
 
 from deploy.backup import snapshot
+from deploy.backup.folder import Backups
 from deploy.local.description import Description
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.testbed import Testbed
@@ -177,3 +178,17 @@ def copy(source: Path, target: Path) -> None:
         shutil.copytree(source, target)
     else:
         shutil.copy2(source, target)
+
+
+def test_a_backup_retains_and_names_a_file_that_the_store_has_lost(tmp_path: Path) -> None:
+    with Testbed() as portal:
+        with logged_in(portal.here) as firm:
+            received(firm)
+        assert "missing" not in make("backup", portal.data, tmp_path)
+        saved = next(tmp_path.glob("objects/sha256/*/*"))
+        (portal.data.root / saved.relative_to(tmp_path)).unlink()
+
+        assert saved.stem in make("backup", portal.data, tmp_path)
+    newest = Backups(tmp_path).find()
+    assert newest.missing == [saved.stem]
+    assert [key for key in newest.files if saved.stem in key]

@@ -238,3 +238,14 @@ def test_a_backup_does_not_recreate_the_running_database(command):
 
     start, run = calls()[-2:]
     assert ("--no-recreate" in start, "--no-deps" in run) == (True, True)
+
+
+def test_a_file_that_the_store_has_lost_raises_an_alarm(monkeypatch):
+    init(*FLAGS)
+    commands.main(["up"])
+    Path("backups", saved(0), "missing.json").write_text('["ab12"]')
+    mails = []
+    monkeypatch.setattr("deploy.site.watch._mail", lambda _, *mail: mails.append(mail))
+    commands.main(["watch"])
+
+    assert "StoredFileFaulty" in mails[0][1]

@@ -95,7 +95,8 @@ async def change_text(request: Request, caller: Editor, text_id: str, code: Chos
     form = await read_form(request)
     content = _content(form)
     if not form.text("sure"):
-        _ensure_translated(await caller.call(GetStandardText(text_id=text_id)), content["text"])
+        stored = await caller.call(GetStandardText(text_id=text_id))
+        _ensure_translated(stored, content["text"])
     text = await submit(request, caller, ChangeStandardText, text_id=text_id, **content)
     return _to_list(text, code)
 

@@ -10,6 +10,7 @@ def test_unchanged_translations_must_be_confirmed(life, remedy):
     get, path = GetStandardText(text_id="basis-terms"), "/standardtekster/basis-terms"
     before = life.call("staff", get)
     form = {f"text.{language}": text for language, text in before.text.items()}
+    form["seen"] = before.version
     form |= {"title.nb": "Vilkår", "text.nb": "Egne vilkår", "options": "prefilled"}
 
     assert 'name="sure"' in life.town.post(path, form).text

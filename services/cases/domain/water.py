@@ -21,6 +21,8 @@ class Order(Protocol):
     @property
     def starts_at(self) -> datetime | None: ...
     @property
+    def created_at(self) -> datetime: ...
+    @property
     def log(self) -> list[OrderEntry]: ...
 
 
@@ -39,8 +41,13 @@ class Water:
 
     @property
     def lacks_turn_on_order(self) -> bool:
-        """Whether the water is off and there is no open order to turn it on."""
-        ordered = any(each.kind == "turn_on" and each.status in OPEN for each in self._orders)
+        """Whether the water is off and there is no open order to turn it on.
+
+        A turn-on that was ordered with another, coming shut-off does not count.
+        """
+        coming = [each for each in self._orders if each.status in OPEN]
+        pairs = {each.created_at for each in coming if each.kind == "shut_off"}
+        ordered = any(each.kind == "turn_on" and each.created_at not in pairs for each in coming)
         return self.is_off and not ordered
 
     @property

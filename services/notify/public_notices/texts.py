@@ -63,6 +63,11 @@ def write(
     return Words(title=say("title"), lead=lead, advice=say("advice"))
 
 
+def with_retraction(lead: dict[str, str]) -> dict[str, str]:
+    """Begin a lead by saying that the water was not shut off, as the previous notice claimed."""
+    return {each: f"{word('public_notice.retracted', each)} {lead[each]}" for each in LANGUAGES}
+
+
 def _when(instant: datetime | None, language: Language) -> str:
     return show_datetime(instant, language, "full") if instant else ""
 

@@ -18,6 +18,7 @@ from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.public_notices import areas, store
 from services.notify.public_notices.model import PublicNotice, ShutOff
 from services.notify.public_notices.rules import PLANNED, RULES
+from services.notify.public_notices.texts import with_retraction
 from services.notify.publishing.release import chain_of, release, words_for
 
 SCHEDULED = frozenset({"confirmed", "off"})
@@ -130,6 +131,8 @@ def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times,
     )
     notice.note = {} if RULES[kind].ends_matter else ongoing.note
     _write(work, notice, kind, times, postponed=is_postponed)
+    if is_undone and latest.kind == "acute_closure":
+        notice.lead = with_retraction(notice.lead)
     if notice.lead != latest.lead:
         work.session.add(notice)
         release(work, notice, latest, to_firms=order.to_firms)

@@ -10,6 +10,7 @@ import pytest
 
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations import orders
+from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.orders import WantedTime
 from services.chassis import clock
 from services.chassis.norway import add_working_days, at_local_time
@@ -98,6 +99,14 @@ def test_a_turn_on_cannot_be_done_before_its_shut_off(life):
     assert "Stengingen er ikke meldt utført" in page.text
 
 
+def test_undoing_a_shut_off_retracts_that_the_water_is_off(life):
+    outage = Outage(life)
+    outage.do(orders.CompleteOrder, "shut_off")
+    outage.do(orders.ReopenOrder, "shut_off")
+
+    assert outage.notice.lead["nb"].startswith("Vi meldte ved en feil at vannet var stengt. ")
+
+
 def test_without_a_turn_on_a_moved_shut_off_has_no_end(life):
     outage = Outage(life)
     outage.do(orders.RejectOrder, "turn_on", reason="Bestill på nytt")
@@ -148,6 +157,7 @@ def test_the_turn_on_of_a_later_pair_does_not_end_an_earlier_shut_off(life, open
     assert (open_ended.order("later").status, open_ended.notice.ends_at) == ("accepted", None)
     open_ended.do(orders.CompleteOrder, "shut_off")
     assert left_off(life) == [open_ended.ids["shut_off"]]
+    assert life.call("a", GetCase(**life.on)).turn_on_missing
     life.call("staff", orders.RejectOrder(order_id=off.order_id, reason="Passer ikke"))
     assert open_ended.order("later").status == "cancelled"
 

@@ -5,6 +5,7 @@ public_notice:
   expected: "We expect the water to be back on {ends}."
   open: "We do not know yet when the water will be back."
   still_off: "This does not concern the other shut-off ({areas}), which has its own notice."
+  retracted: "We reported by mistake that the water was off."
   concerns: "This concerns the shut-off on {starts}."
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
   planned_closure:

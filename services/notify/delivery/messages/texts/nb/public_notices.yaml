@@ -5,6 +5,7 @@ public_notice:
   expected: "Vi regner med at vannet er tilbake {ends}."
   open: "Vi vet ennå ikke når vannet er tilbake."
   still_off: "Dette gjelder ikke den andre stengingen ({areas}), som har sin egen melding."
+  retracted: "Vi meldte ved en feil at vannet var stengt."
   concerns: "Dette gjelder stengingen {starts}."
   still_boil: "Kokevarselet gjelder fortsatt: {areas}. Kok det du skal bruke til mat og drikke der."
   planned_closure:
@@ -22,7 +23,7 @@ public_notice:
       La en kaldtvannskran renne til vannet er klart når det er tilbake.
   changed_time:
     title: "Ny tid for stengingen: {area}"
-    lead: "Vannet er stengt {period}."
+    lead: "Vannet vil være stengt {period}."
     advice: |
       Tapp vann til mat og drikke før vi stenger.
       Hold kranene lukket, og la vaskemaskin og oppvaskmaskin stå mens vannet er borte.

@@ -5,6 +5,7 @@ public_notice:
   expected: "Vi reknar med at vatnet er tilbake {ends}."
   open: "Vi veit enno ikkje når vatnet er tilbake."
   still_off: "Dette gjeld ikkje den andre stenginga ({areas}), som har si eiga melding."
+  retracted: "Vi melde ved ein feil at vatnet var stengt."
   concerns: "Dette gjeld stenginga {starts}."
   still_boil: "Kokevarselet gjeld framleis: {areas}. Kok det du skal bruke til mat og drikke der."
   planned_closure:
@@ -22,7 +23,7 @@ public_notice:
       Lat ein kaldtvasskran renne til vatnet er klårt når det er tilbake.
   changed_time:
     title: "Ny tid for stenginga: {area}"
-    lead: "Vatnet er stengt {period}."
+    lead: "Vatnet vil vere stengt {period}."
     advice: |
       Tapp vatn til mat og drikke før vi stengjer.
       Hald kranane lukka, og lat vaskemaskin og oppvaskmaskin stå medan vatnet er borte.

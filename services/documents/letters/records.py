@@ -84,8 +84,11 @@ def compose(
         recipient = utility
     title, local = _title(record, case, texts), record.at.astimezone(OSLO)
     is_registered = case.applicant.is_person or record.received_on is not None
+    kind = _kind(record)
+    is_to_applicant = kind == "outcome" and recipient == case.applicant.name
     references = {
         "common.number": case.number,
+        "common.reference": is_to_applicant and not case.has_withheld and case.own_reference,
         "common.date": show_datetime(record.at, language),
         "record.received": record.received_on and show_date(record.received_on, language),
         "common.type": _translate(case.type_title, language),
@@ -116,7 +119,6 @@ def compose(
     }
     if is_letter(record, case):
         sheet |= _as_letter(record, case, texts, utility) | letterhead_fields(letterhead)
-    kind = _kind(record)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
     journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))
     return ComposedRecord(kind, journal_title, f"{name}.pdf", firm, sheet)

@@ -22,3 +22,12 @@ def test_each_subject_has_its_own_title(language: Language) -> None:
     assert len({each.sheet["title"] for each in composed}) == len(records)
     assert [each for each in composed if "record." in each.sheet["title"] + each.filename] == []
     assert composed[1].title == "Svar på mangelbrev 2", "the journal's title is in bokmål"
+
+
+@pytest.mark.parametrize("is_shielded", [False, True])
+def test_an_outcome_has_the_firms_reference_unless_the_case_is_shielded(is_shielded):
+    record = CaseRecord(source="s", subject="return_documentation", incoming=False, at=NOON)
+    case = received().model_copy(update={"own_reference": "P-17", "has_withheld": is_shielded})
+
+    references = compose(record, case, "nb", "Eksempel kommune").sheet["references"]
+    assert (["Deres ref.", "P-17"] in references) is not is_shielded

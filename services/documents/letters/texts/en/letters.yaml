@@ -99,7 +99,7 @@ decision:
   duty: "{duty}. Due by {day}."
   recurring_duty: "{duty}. Due by {day}, and then every {months} months."
   document_optional: "If applicable: {items}"
-  fee: The listed fee for the case is NOK {amount}, including any VAT.
+  fee: The listed fee for the case is NOK {amount}, including any VAT. It is charged only once for the case.
 appeal:
   filename: Referral of appeal
   title: Appeal referred for decision

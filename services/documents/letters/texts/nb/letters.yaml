@@ -99,7 +99,7 @@ decision:
   duty: "{duty}. Fristen er {day}."
   recurring_duty: "{duty}. Fristen er {day}, og deretter hver {months}. måned."
   document_optional: "Hvis det er aktuelt: {items}"
-  fee: Gebyret for saken er {amount} kr etter prislisten, medregnet eventuell mva.
+  fee: Gebyret for saken er {amount} kr etter prislisten, medregnet eventuell mva. Det kreves bare én gang i saken.
 appeal:
   filename: Oversendelse av klage
   title: Oversendelse av klage til avgjørelse

@@ -99,7 +99,7 @@ decision:
   duty: "{duty}. Fristen er {day}."
   recurring_duty: "{duty}. Fristen er {day}, og deretter kvar {months}. månad."
   document_optional: "Om det er aktuelt: {items}"
-  fee: Gebyret for saka er {amount} kr etter prislista, medrekna eventuell mva.
+  fee: Gebyret for saka er {amount} kr etter prislista, medrekna eventuell mva. Det blir kravd berre éin gong i saka.
 appeal:
   filename: Oversending av klage
   title: Oversending av klage til avgjerd

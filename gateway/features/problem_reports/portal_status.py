@@ -52,10 +52,12 @@ async def status_of(request: Request, caller: Caller) -> PortalStatus:
     parts = await Health.of(request).parts(gateway)
     site = await gateway.part(SiteContextCache).get(caller.utility)
     known = await known_issues(caller)
+    has_duty_centre = "duty_centre" not in gateway.portals.modules_off(caller.utility)
     return PortalStatus(
         tasks=[
             WorkingTask(name=task, works=all(parts[part] == "ok" for part in NEEDED[task]))
             for task in TASKS
+            if task != "emergencies" or has_duty_centre
         ],
         freezes=[each for each in site.notices if each.state in ("announced", "active")],
         issues=known,

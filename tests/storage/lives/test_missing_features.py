@@ -18,7 +18,8 @@ from services.identity.contract.operations.utilities import SetModules
 from tests.journeys.test_modules import LINK, VARYING
 
 PROMISES = {
-    "duty_centre": r"vaktsentral|duty centre|akutte meldinger:|\(/hendelser|\(/akutt",
+    "duty_centre": r"vaktsentral|duty centre|akutte meldinger:|melde noe akutt"
+    r"|\(/hendelser|\(/akutt",
     "orders": r"bestiller de(?:re)? (?:fr[aå]|det på) sak|bestiller arbeid"
     r"|order work on|place an order on|må bestille før|what to order",
     "seminars": r"fagdag|seminar",

@@ -39,7 +39,7 @@ refusal:
   ProfessionsNotWaiting: The trades are no longer awaiting approval.
   NotApprovedYet: You can invite more people when the firm has been approved.
   CaseNotFound: We cannot find the case.
-  NoSuchCaseType: We cannot find the case type.
+  NoSuchCaseType: The case type does not exist, or is no longer offered.
   RoleMissing: You do not have the role this requires.
   ActionNotOpen: This cannot be done with the case's current status.
   StaleVersion: Someone else has saved changes since you opened this.

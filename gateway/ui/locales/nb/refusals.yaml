@@ -39,7 +39,7 @@ refusal:
   ProfessionsNotWaiting: Fagområdene venter ikke på godkjenning lenger.
   NotApprovedYet: Dere kan invitere flere når foretaket er godkjent.
   CaseNotFound: Vi finner ikke saken.
-  NoSuchCaseType: Vi finner ikke sakstypen.
+  NoSuchCaseType: Sakstypen finnes ikke, eller tilbys ikke lenger.
   RoleMissing: Du har ikke rollen som trengs for å gjøre dette.
   ActionNotOpen: Dette kan ikke gjøres med sakens nåværende status.
   StaleVersion: Noen andre har lagret i mellomtiden.

@@ -39,7 +39,7 @@ refusal:
   ProfessionsNotWaiting: Fagområda ventar ikkje på godkjenning lenger.
   NotApprovedYet: De kan invitere fleire når føretaket er godkjent.
   CaseNotFound: Vi finn ikkje saka.
-  NoSuchCaseType: Vi finn ikkje sakstypen.
+  NoSuchCaseType: Sakstypen finst ikkje, eller blir ikkje tilbydd lenger.
   RoleMissing: Du har ikkje rolla som trengst for å gjere dette.
   ActionNotOpen: Dette kan ikkje gjerast med den statusen saka har no.
   StaleVersion: Nokon andre har lagra i mellomtida.

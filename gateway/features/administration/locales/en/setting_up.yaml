@@ -12,6 +12,7 @@ ready:
       warning: Warning
       failed: Failed
       skipped: Not applicable
+  contacts_apart: The contact page has its own numbers and addresses. Change them under Contact points.
   point:
     sms: SMS
     email: Email

@@ -12,6 +12,7 @@ ready:
       warning: Advarsel
       failed: Feil
       skipped: Gjelder ikke
+  contacts_apart: Kontaktsiden har egne numre og adresser. Endre dem under Kontaktpunkter.
   point:
     sms: SMS
     email: E-post

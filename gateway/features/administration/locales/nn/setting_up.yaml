@@ -12,6 +12,7 @@ ready:
       warning: Åtvaring
       failed: Feil
       skipped: Gjeld ikkje
+  contacts_apart: Kontaktsida har eigne nummer og adresser. Endre dei under Kontaktpunkt.
   point:
     sms: SMS
     email: E-post

@@ -71,7 +71,7 @@ refusal_detail:
   OrderTooLate: Choose one of the days below.
 field:
   needs_file: "The change requires the attachment “{attachment}”, and cannot be made here. Restore the field and describe the change in your answer, and we will ask for the attachment."
-  delivered_survey_differs: The files are delivered, but the survey differs from what was approved. See the differences at the top of the case, and explain them here before you report completion.
+  delivered_survey_differs: The files are delivered, but the survey differs from what was approved. See the differences at the top of the case, check that the text here explains them, and report completion.
   survey_not_compared: The files are delivered, but the survey has not been compared yet. See the result under Documentation before you report completion.
   water_still_off: Select whether the water is back on.
   water_stays_off: The water is shut off here, and no one else is due to turn it on. Enter what has been agreed, and tick the box to reject the order anyway.

@@ -71,7 +71,7 @@ refusal_detail:
   OrderTooLate: Velg en av dagene nedenfor.
 field:
   needs_file: "Endringen krever vedlegget «{attachment}», og kan ikke gjøres her. Sett feltet tilbake, og beskriv endringen i svaret, så ber vi om vedlegget."
-  delivered_survey_differs: Filene er levert, men innmålingen avviker fra det som er godkjent. Se avvikene øverst i saken, og forklar dem her før dere melder ferdig.
+  delivered_survey_differs: Filene er levert, men innmålingen avviker fra det som er godkjent. Se avvikene øverst i saken, sjekk at teksten her forklarer dem, og meld ferdig.
   survey_not_compared: Filene er levert, men innmålingen er ikke sammenlignet ennå. Se resultatet under Dokumentasjon før dere melder ferdig.
   water_still_off: Si om vannet er på igjen.
   water_stays_off: Vannet er stengt her, og ingen andre skal sette det på. Skriv hva som er avtalt, og kryss av for at bestillingen likevel skal avvises.

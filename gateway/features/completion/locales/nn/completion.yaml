@@ -71,7 +71,7 @@ refusal_detail:
   OrderTooLate: Vel ein av dagane nedanfor.
 field:
   needs_file: "Endringa krev vedlegget «{attachment}», og kan ikkje gjerast her. Set feltet tilbake, og beskriv endringa i svaret, så ber vi om vedlegget."
-  delivered_survey_differs: Filene er leverte, men innmålinga avvik frå det som er godkjent. Sjå avvika øvst i saka, og forklar dei her før de melder ferdig.
+  delivered_survey_differs: Filene er leverte, men innmålinga avvik frå det som er godkjent. Sjå avvika øvst i saka, sjekk at teksten her forklarer dei, og meld ferdig.
   survey_not_compared: Filene er leverte, men innmålinga er ikkje samanlikna enno. Sjå resultatet under Dokumentasjon før de melder ferdig.
   water_still_off: Sei om vatnet er på att.
   water_stays_off: Vatnet er stengt her, og ingen andre skal setje det på. Skriv kva som er avtalt, og kryss av for at bestillinga likevel skal avvisast.

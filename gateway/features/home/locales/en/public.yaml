@@ -84,7 +84,7 @@ register:
   admin_mobile_help: We send a code by SMS each time you log in.
   password: Password
   password_help: At least 10 characters. You can use a sentence.
-  language: Language for letters and messages
+  language: Language of messages to you
   then: What happens next?
   then_words: You confirm your mobile number and email address. {utility} then reviews the application and replies by email.
   send: Submit registration

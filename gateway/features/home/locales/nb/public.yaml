@@ -84,7 +84,7 @@ register:
   admin_mobile_help: Vi sender en kode på SMS hver gang du logger inn.
   password: Passord
   password_help: Minst 10 tegn. Gjerne en setning.
-  language: Språk i brev og meldinger
+  language: Språk i meldinger til deg
   then: Hva skjer så?
   then_words: Du bekrefter mobilnummer og e-post. Deretter ser {utility} på søknaden, og du får svar på e-post.
   send: Send registreringen

@@ -84,7 +84,7 @@ register:
   admin_mobile_help: Vi sender ein kode på SMS kvar gong du loggar inn.
   password: Passord
   password_help: Minst 10 teikn. Gjerne ei setning.
-  language: Språk i brev og meldingar
+  language: Språk i meldingar til deg
   then: Kva skjer så?
   then_words: Du stadfestar mobilnummer og e-post. Deretter ser {utility} på søknaden, og du får svar på e-post.
   send: Send registreringa

@@ -36,7 +36,7 @@ def apply(case_type: CaseType, form: Form, values: Form) -> Form:
         if (each.field, each.code) in known:
             continue
         if field.is_correctable:
-            caused.append(FieldError(field=each.field, code=each.code))
+            caused.append(FieldError(field=each.field, code=each.code, facts=each.facts))
         elif field.type == "attachment":
             facts = {"attachment": field.label["nb"]}
             alone = (x for x in given if each in case_type.find_problems(form | {x: given[x]}))

@@ -1,5 +1,7 @@
 """The answer to a deficiency letter can change fields that the letter did not ask about."""
 
+import re
+
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
@@ -62,3 +64,19 @@ def test_a_property_outside_the_utilitys_area_is_refused(reply):
 
     [error] = refused.value.errors
     assert (error.field, error.code) == ("values.properties.0.kommunenr", "outside_area")
+
+
+@pytest.mark.parametrize("is_requested", [True, False])
+def test_an_end_before_the_start_is_refused_with_the_rules_text(life, is_requested):
+    target = "planned_end" if is_requested else "responsible_name"
+    missing = [{"code": "correct_field", "text": "Rett dette", "target": target}]
+    item = life.others.call(RequestInformation(**life.on, missing=missing)).deficiencies[0].items[0]
+    path = f"/saker/{life.town.case_id}/svar"
+    name = f"answers.{item.item_id if is_requested else 'other-planned_end'}"
+    shown = life.town.post(path, {"go": "other", "other_field": "planned_end"}, who="a").text
+    seen = re.search(rf'name="{name}.seen"\s+value="(.*?)"', shown)[1]
+    form = {f"answers.{item.item_id}.text": "Rettet", f"{name}.seen": seen}
+
+    refused = life.town.post(path, form | {f"{name}.value": "2027-01-31"}, who="a")
+    assert "Arbeidet kan ikke være ferdig før det har startet." in refused.text
+    assert life.town.post(path, form | {f"{name}.value": "2027-02-01"}, who="a").is_redirect

@@ -100,9 +100,10 @@ class Town:
             (config.operator_url if is_staff else config.public_url) + path, headers
         )
 
-    def post(self, path, fields, files=None):
-        """Send a form or bytes as staff, with the background work after each call that it makes."""
-        origin, secret = gateway_settings().operator_url, self._secret("staff")
+    def post(self, path, fields, files=None, who="staff"):
+        """Send a form or bytes, with the background work after each call that it makes."""
+        config, secret = gateway_settings(), self._secret(who)
+        origin = config.operator_url if who == "staff" else config.public_url
         headers = {"Cookie": f"__Host-session={secret}", "Origin": origin}
         if isinstance(fields, bytes):
             headers |= {"X-CSRF-Token": csrf_token(secret), "Idempotency-Key": seeded.identifier()}

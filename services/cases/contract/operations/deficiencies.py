@@ -111,6 +111,8 @@ class SupplementCase(ApplicantRequest, FirmMove):
 
     One in `values` is always refused.
     """
+    check_rules: bool = False
+    """Whether to refuse values in `answers` that break a rule between the form's fields."""
 
 
 class CloseUnanswered(StaffMove):

@@ -9,6 +9,7 @@ from services.cases.case import on_behalf, records
 from services.cases.case.locked import LockedCase
 from services.cases.case.service_area import find_outside
 from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.form_check import violated_rules
 from services.cases.contract.errors import AlreadyAnswered, EmptyAnswer, InvalidForm, UnknownItem
 from services.cases.contract.events.deficiencies import SupplementSent
 from services.cases.contract.operations.deficiencies import SupplementCase
@@ -42,6 +43,8 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     documents.mark_submitted(work, request.case_id, files)
     letter, answered, replaced, outcome = _answer_letter(case, request)
     _ensure_within_area(case, request, answered)
+    if request.check_rules:
+        _ensure_rules_hold(case, request, answered, before)
     facts: dict[str, Any] = {
         "letter": letter,
         "answers": len(request.answers),
@@ -93,6 +96,25 @@ def _ensure_within_area(case: LockedCase, request: SupplementCase, items: list[L
         FieldError(field=f"{path}.{each.field.partition('.')[2]}", code=each.code, facts=each.facts)
         for path in paths
         for each in find_outside(case)
+    ]
+    if errors:
+        raise InvalidForm(errors=errors)
+
+
+def _ensure_rules_hold(
+    case: LockedCase, request: SupplementCase, items: list[LetterItem], before: dict[str, Any]
+) -> None:
+    """Raise InvalidForm at each corrected field that takes part in a rule that the reply breaks."""
+    rules, targets = case.type.definition.rules, {item.id: item.target for item in items}
+    known = list(violated_rules(rules, before))
+    errors = [
+        FieldError(field=f"answers.{at}.value", code=f"rule_{rule.kind}", facts={"says": rule.says})
+        for name, rule in violated_rules(rules, case.row.form)
+        if (name, rule) not in known
+        for at, answer in enumerate(request.answers)
+        if answer.value is not None
+        and targets[answer.item_id]
+        in {rule.total, *rule.when, *(each.partition(".")[0] for each in rule.fields)}
     ]
     if errors:
         raise InvalidForm(errors=errors)

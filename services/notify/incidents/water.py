@@ -15,13 +15,20 @@ from services.notify.public_notices import store as public_notices
 def off_according_to(
     session: Session, incident: Incident, at: datetime
 ) -> Literal["log", "report", "notice"] | None:
-    """Return what says that the water is off, also at a merged incident. The log overrules."""
+    """Return what says that the water is off, also at a merged incident.
+
+    A logged turn-on overrules the notice, and the reports that came before it.
+    """
     whole = _with_parts(session, incident)
     references = [each.reference for each in whole]
-    if entry := incident_log.latest_water_entry(session, references):
-        return None if entry.kind == "turn_on" else "log"
-    if any(each.report.get("water_off") in ("yes", "partly") for each in whole):
+    entry = incident_log.latest_water_entry(session, references)
+    if entry and entry.kind != "turn_on":
+        return "log"
+    current = (each for each in whole if entry is None or each.reported_at > entry.at)
+    if any(each.report.get("water_off") in ("yes", "partly") for each in current):
         return "report"
+    if entry:
+        return None
     closures = public_notices.closures_of_incidents(session, incident.utility, at)
     return "notice" if any(each.incident in references for each in closures) else None
 

@@ -1,11 +1,16 @@
 """Water that stays off after an emergency is on the lists until it is on again."""
 
+import re
+from datetime import timedelta
+
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.chassis import clock
 from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
 from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.public_notices import (
     PublishPublicNotice,
     WritePublicNotice,
@@ -101,3 +106,28 @@ def test_an_incidents_notice_starts_when_the_water_was_shut_off(life):
     (step,) = (each for each in logged if each.kind == "shut_off")
 
     assert announced(life, reference).starts_at == step.at
+
+
+def turned_on_again(life):
+    reference = reported(life, "yes")
+    for step in ("shut_off", "turn_on"):
+        life.call("staff", RecordStep(reference=reference, step=step))
+        life.town.portal.set_clock(clock.now() + timedelta(seconds=20))
+    return reference
+
+
+def test_a_reports_claim_that_the_water_is_off_is_not_shown_once_it_is_on(life):
+    for path in (f"/hendelser/{turned_on_again(life)}", "/hendelser", "/tavle"):
+        assert not re.search("Vannet er stengt[.,]", life.town.shown(path))
+
+
+@pytest.mark.parametrize("is_logged", [True, False])
+def test_merging_retains_that_the_water_is_off_again(life, is_logged):
+    first, second = turned_on_again(life), reported(life, "no" if is_logged else "yes")
+    if is_logged:
+        life.call("staff", RecordStep(reference=second, step="shut_off"))
+
+    assert life.call("staff", JoinIncidents(reference=second, into=first)).state == "water_off"
+    assert life.call("staff", GetIncident(reference=first)).is_water_off
+    life.call("staff", RecordStep(reference=first, step="turn_on"))
+    assert not life.call("staff", GetIncident(reference=first)).is_water_off

@@ -6,9 +6,10 @@ from services.chassis.db.work import Work
 from services.notify.contract.errors import NotToBeJoined
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
 from services.notify.contract.types.incidents import IncidentFacts, IncidentRow
+from services.notify.incidents import water
 from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.locked_incident import LockedIncident, find_incident
-from services.notify.incidents.rules.transitions import furthest
+from services.notify.incidents.rules.transitions import BACK, furthest
 from services.notify.incidents.store import incidents
 
 
@@ -34,6 +35,8 @@ def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
     for part in incidents.lock_parts(work.session, joined.row.reference):
         part.part_of = into.row.reference
     joined.row.part_of = into.row.reference
+    if into.row.state in BACK and water.off_according_to(work.session, into.row, work.now):
+        into.row.state = "water_off"
     joined.note("join", into.row.reference)
     into.note("join", joined.row.reference)
     return into.view()

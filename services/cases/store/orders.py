@@ -161,6 +161,19 @@ def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
     )
 
 
+def list_cases_left_off(work: Work) -> Sequence[str]:
+    """Return the ids of the cases in which the actor's firm must order a time for the turn-on."""
+    firm_id, starts_at = work.actor.firm_id, WorkOrder.starts_at
+    found = select(WorkOrder.case_id).where(
+        WorkOrder.utility == work.actor.utility,
+        or_(WorkOrder.firm_id == firm_id, WorkOrder.applicant_id == firm_id),
+        # Only bounds the index scan, with room for a shut-off that was reported late.
+        or_(starts_at.is_(None), starts_at > work.now - 2 * SHUT_OFF_WARNING_PERIOD),
+        _leaves_water_off(work.now),
+    )
+    return work.session.scalars(found.distinct()).all()
+
+
 def list_done_shut_offs(work: Work, firm_id: str) -> Sequence[WorkOrder]:
     """Return the shut-offs that were recently done for a firm, the latest first."""
     found = select(WorkOrder).where(

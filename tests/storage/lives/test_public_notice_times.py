@@ -162,6 +162,19 @@ def test_the_turn_on_of_a_later_pair_does_not_end_an_earlier_shut_off(life, open
     assert open_ended.order("later").status == "cancelled"
 
 
+def test_water_that_is_left_off_is_on_the_firms_start_page_until_a_turn_on_is_ordered(
+    life, open_ended
+):
+    def warned():
+        return [x for x in "ab" if "Bestill tid for påsetting" in life.town.shown("/saker", x)]
+
+    assert warned() == []
+    open_ended.do(orders.CompleteOrder, "shut_off")
+    assert warned() == ["a"]
+    life.order("a", "turn_on", weekday(8))
+    assert warned() == []
+
+
 @pytest.mark.parametrize("from_its_page", [True, False])
 def test_a_turn_on_that_is_phoned_in_ends_the_shut_off(life, open_ended, from_its_page):
     open_ended.do(orders.CompleteOrder, "shut_off")

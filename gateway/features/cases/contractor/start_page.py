@@ -18,7 +18,7 @@ from services.chassis import clock
 from services.chassis.norway import end_of_day
 
 MAX_ROWS = 5
-"""The length of the list, unless more cases than that have a visit today."""
+"""The length of the list, unless more cases than that have a visit today or the water off."""
 
 
 @dataclass
@@ -27,15 +27,16 @@ class Job:
 
     case: CaseRow | None = None
     entries: list[CalendarEntry] = field(default_factory=list)
+    is_water_off: bool = False
 
     @property
-    def has_visit(self) -> bool:
-        return any(map(_is_pending_visit, self.entries))
+    def is_always_shown(self) -> bool:
+        return self.is_water_off or any(map(_is_pending_visit, self.entries))
 
     @property
     def needs_firm(self) -> bool:
         """Whether the firm has a task other than the work itself."""
-        return bool(self.case and set(self.case.tasks) - {"work"})
+        return self.is_water_off or bool(self.case and set(self.case.tasks) - {"work"})
 
     @property
     def href(self) -> str:
@@ -58,7 +59,7 @@ async def show_start(request: Request, caller: Caller) -> Response:
 
 
 def jobs_of(content: StartPageContent) -> list[Job]:
-    """Return each case once: visits, then what is due by today, other tasks, work, and news."""
+    """Return each case once: water off, visits, what is due by today, other tasks, work, news."""
     entries, tonight = without_cancelled(content.today), end_of_day(clock.today())
     tasks, recent = content.overview.next, [*content.latest, *content.shared]
     in_order: list[CaseRow | CalendarEntry] = [
@@ -70,13 +71,13 @@ def jobs_of(content: StartPageContent) -> list[Job]:
         *content.started,
         *sorted(recent, key=lambda each: not each.news),
     ]
-    jobs: dict[str, Job] = {}
+    jobs = {each.case_id: Job(each, is_water_off=True) for each in content.water_off}
     for each in in_order:
         if isinstance(each, CaseRow):
             jobs.setdefault(each.case_id, Job()).case = each
         else:
             jobs.setdefault(each.case.case_id, Job()).entries.append(each)
-    return [job for at, job in enumerate(jobs.values()) if at < MAX_ROWS or job.has_visit]
+    return [job for at, job in enumerate(jobs.values()) if at < MAX_ROWS or job.is_always_shown]
 
 
 def _is_pending_visit(entry: CalendarEntry) -> bool:

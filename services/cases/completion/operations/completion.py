@@ -339,7 +339,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     case.ensure_no_question(
         sure=request.sure,
         not_in_order=needs_reinspection(placed),
-        water_off=request.check_water and Water(placed).lacks_turn_on_order,
+        water_off=request.check_water and Water(placed).is_off,
     )
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():

@@ -29,6 +29,8 @@ class StartPageContent(Message):
     shared: list[CaseRow] = []
     """The latest of other firms' cases that the firm is a party to."""
     started: list[CaseRow] = []
+    water_off: list[CaseRow] = []
+    """The cases in which the water is off, and no turn-on has a time."""
     today: list[CalendarEntry] = []
     requests: list[FirmRequestView] = []
     only_duty: DutyView | None = None

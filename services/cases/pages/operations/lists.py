@@ -34,7 +34,7 @@ from services.cases.search.operations.overview import list_usual_types, list_vie
 from services.cases.search.operations.queue import get_queue_counts, get_queue_options
 from services.cases.search.operations.reading import list_cases
 from services.cases.search.store import overview, queue_options
-from services.cases.store import search
+from services.cases.store import list_rows, orders, search
 from services.chassis.db.work import Work, autocommit
 
 SHARED_ROWS = 5
@@ -52,11 +52,13 @@ def load_start_page(_request: LoadStartPage, work: Work) -> StartPageContent:
     waiting, latest, shared, started = ([*map(case_row, rows)] for rows in lists)
     counts, today = Overview(**overview.count(work), next=waiting), local_day(work.now)
     duties = list_duties(ListDuties(limit=1), work).items if counts.duties == 1 else []
+    left_off = orders.list_cases_left_off(work)
     return StartPageContent(
         overview=counts,
         latest=latest,
         shared=shared,
         started=started,
+        water_off=[*map(case_row, list_rows.read(work, left_off))],
         today=get_calendar(GetCalendar(from_=today, to=today), work).items,
         requests=list_firm_requests(ListFirmRequests(), work).items,
         only_duty=duties[0] if duties else None,

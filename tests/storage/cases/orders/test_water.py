@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date, datetime, time
 
+import pytest
+
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
     DeliverCompletion,
@@ -274,11 +276,14 @@ def test_cancellation_leaves_completed_orders_unchanged(driver: Driver, approved
     assert sorted(each.status for each in done.orders) == ["cancelled"] * 2 + ["done"] * 2
 
 
+@pytest.mark.parametrize("has_turn_on", [False, True])
 def test_approving_documentation_while_the_water_is_off_needs_confirmation(
-    driver: Driver, approved: CaseView
+    driver: Driver, approved: CaseView, has_turn_on: bool
 ) -> None:
     case_id = approved.case_id
     shut_off(driver, approved)
+    if has_turn_on:
+        driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     for part in driver.look(approved).checklist.owed:
         driver.request(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
     driver.request(DeliverCompletion(case_id=case_id), FIRM)

@@ -60,7 +60,7 @@ refusal:
   NothingToAppeal: The case has no decision that can be appealed.
   AppealElsewhere: This action is not available for the appeal now.
 field:
-  water_off: The water is shut off, and there is no order to turn it back on.
+  water_off: The water is shut off, and has not been turned back on.
   somebody_comes: A visit is booked for an order. It will be cancelled.
   not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
   work_not_done: The work is approved but has not been reported as complete. The applicant will not be able to order or submit anything else on this case.

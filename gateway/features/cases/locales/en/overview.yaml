@@ -2,6 +2,7 @@ start:
   title: Today
   search_hint: Address, customer, meter
   usual_types: Usual case types
+  water_off: The water is off. Book a time to turn it on
   all_cases: All cases
   task:
     question: Answer the question

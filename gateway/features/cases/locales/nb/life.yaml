@@ -60,7 +60,7 @@ refusal:
   NothingToAppeal: Saken har ikke et vedtak som kan påklages.
   AppealElsewhere: Dette kan ikke gjøres med klagen nå.
 field:
-  water_off: Vannet er stengt, og ingen har bestilt at det settes på.
+  water_off: Vannet er stengt, og er ikke satt på igjen.
   somebody_comes: Noen skal komme til et bestilt oppdrag. Det blir avlyst.
   not_in_order: Grøften var ikke i orden sist vi så på den, og ingen ny befaring er bestilt.
   work_not_done: Arbeidet er godkjent, men ikke meldt ferdig. Søkeren kan ikke bestille eller levere noe mer i saken.

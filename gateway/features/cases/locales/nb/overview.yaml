@@ -2,6 +2,7 @@ start:
   title: I dag
   search_hint: Adresse, kunde eller måler
   usual_types: Vanlige sakstyper
+  water_off: Vannet er stengt. Bestill tid for påsetting
   all_cases: Alle saker
   task:
     question: Svar på spørsmålet

@@ -60,7 +60,7 @@ refusal:
   NothingToAppeal: Saka har ikkje eit vedtak ein kan klage på.
   AppealElsewhere: Dette kan ikkje gjerast med klaga no.
 field:
-  water_off: Vatnet er stengt, og ingen har bestilt at det blir sett på.
+  water_off: Vatnet er stengt, og er ikkje sett på att.
   somebody_comes: Nokon skal kome til eit bestilt oppdrag. Det blir avlyst.
   not_in_order: Grøfta var ikkje i orden sist vi såg på ho, og ingen ny synfaring er bestilt.
   work_not_done: Arbeidet er godkjent, men ikkje meldt ferdig. Søkjaren kan ikkje bestille eller levere noko meir i saka.

@@ -2,6 +2,7 @@ start:
   title: I dag
   search_hint: Adresse, kunde eller målar
   usual_types: Vanlege sakstypar
+  water_off: Vatnet er stengt. Bestill tid for påsetjing
   all_cases: Alle saker
   task:
     question: Svar på spørsmålet

@@ -13,6 +13,7 @@ from services.cases.store import cases
 
 REPORTS = ("report_start", "deliver_completion")
 LAPSE = "lapse_ended"
+DEVIATIONS_KIND = "AVVIK"
 
 
 def before(case: LockedCase) -> dict[str, str]:
@@ -35,6 +36,9 @@ def undo(case: LockedCase, reason: str) -> None:
 
 
 def remark(case: GuardedCase) -> str:
-    """Return what the firm last wrote about the completed work."""
+    """Return what the firm last wrote about the completed work, and its note on deviations."""
     history = cases.list_history(case.work.session, case.row.id) if case.row.completed_on else ()
-    return built_remark((each.action, each.facts) for each in history)
+    reported = built_remark((each.action, each.facts) for each in history)
+    items = case.after_approval.checklist().items
+    notes = [x.text for x in items if x.kind == DEVIATIONS_KIND and x.status != "returned"]
+    return "\n\n".join(filter(None, dict.fromkeys([reported, *notes])))

@@ -97,6 +97,21 @@ def test_the_completion_letter_states_what_was_built(life, is_shielded):
     assert "Innmålingen avviker fra søknaden" in letter
 
 
+def test_the_completion_letter_has_the_firms_note_on_deviations(life):
+    case = report_completion(life)
+    life.others.call(DeliverItem(**life.on, item="deviations", text="La 50 mm"), "a")
+    life.others.call(ApproveDocumentation(**life.on, sure=True))
+
+    assert "La 50 mm" in life.town.letter(case.case_id, "completion")
+
+
+def test_an_overdue_case_promises_no_day_that_has_passed(life):
+    life.town.portal.sql("cases", """UPDATE "case" SET expected_by = '2027-01-01'""")
+
+    page = life.town.shown(f"/saker/{life.town.case_id}", "a")
+    assert ("Vi er forsinket" in page, "får svar senest" in page) == (True, False)
+
+
 def test_a_corrected_meter_number_gives_a_new_completion_letter(life):
     life.others.swap_meter()
     [case_id] = life.others.swaps

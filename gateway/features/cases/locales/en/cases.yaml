@@ -103,6 +103,7 @@ case:
   due: Due {day}
   overdue: Overdue.
   expected: Response by {day}
+  expected_late: We are late. You should have had a response by {day}.
   expected_long: You will get a response by {day}.
   answer: Expected response
   answer_by: "Reply deadline: {day}."
@@ -119,7 +120,7 @@ case:
   to_items: Reply to the items
   moves: Actions
   withdraw: Withdraw the case
-  withdraw_words: The case will be closed. If you want it processed later, you must submit it again.
+  withdraw_words: The case will be closed. If you want it processed later, you must submit it again. If we have begun to handle the case, any fee must still be paid.
   withdraw_reason: Reason
   withdraw_now: Yes, withdraw the case
   expected_check: "We expect to have checked the documentation by {day}."

@@ -103,6 +103,7 @@ case:
   due: Frist {day}
   overdue: Over fristen.
   expected: Svar senest {day}
+  expected_late: Vi er forsinket. Dere skulle hatt svar innen {day}.
   expected_long: Dere får svar senest {day}.
   answer: Forventet svar
   answer_by: 'Svarfrist: {day}.'
@@ -119,7 +120,7 @@ case:
   to_items: Svar på punktene
   moves: Handlinger
   withdraw: Trekk saken
-  withdraw_words: Saken avsluttes. Vil dere ha arbeidet behandlet senere, må dere sende inn på nytt.
+  withdraw_words: Saken avsluttes. Vil dere ha arbeidet behandlet senere, må dere sende inn på nytt. Har vi begynt på saken, må et eventuelt gebyr likevel betales.
   withdraw_reason: Hvorfor?
   withdraw_now: Ja, trekk saken
   expected_check: "Vi regner med å ha kontrollert dokumentasjonen innen {day}."

@@ -103,6 +103,7 @@ case:
   due: Frist {day}
   overdue: Over fristen.
   expected: Svar seinast {day}
+  expected_late: Vi er forseinka. De skulle hatt svar innan {day}.
   expected_long: De får svar seinast {day}.
   answer: Forventa svar
   answer_by: 'Svarfrist: {day}.'
@@ -119,7 +120,7 @@ case:
   to_items: Svar på punkta
   moves: Handlingar
   withdraw: Trekk saka
-  withdraw_words: Saka blir avslutta. Vil de ha arbeidet behandla seinare, må de sende inn på nytt.
+  withdraw_words: Saka blir avslutta. Vil de ha arbeidet behandla seinare, må de sende inn på nytt. Har vi byrja på saka, må eit eventuelt gebyr likevel betalast.
   withdraw_reason: Kvifor?
   withdraw_now: Ja, trekk saka
   expected_check: "Vi reknar med å ha kontrollert dokumentasjonen innan {day}."

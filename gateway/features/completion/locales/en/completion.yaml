@@ -35,7 +35,7 @@ reason:
   no_time: Schedule the order first.
   no_crew: Choose a crew under “Reschedule” first.
   too_late_to_undo: More than 24 hours have passed.
-  followed: This cannot be undone because there have been later changes.
+  followed: The water has since been turned on or off, or the case has ended. Undo that first.
   not_shut_off: The shut-off is not marked as done. Mark it first, or reject it if the water was not shut off.
   nobody_to_tell: You do not need to notify anyone about this order.
   no_inspection: Only an inspection can pass or fail.

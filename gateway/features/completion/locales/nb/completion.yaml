@@ -35,7 +35,7 @@ reason:
   no_time: Gi bestillingen en tid først.
   no_crew: Velg et arbeidslag under «Gi ny tid» først.
   too_late_to_undo: Det er mer enn et døgn siden.
-  followed: Noe har skjedd etterpå, så det kan ikke angres.
+  followed: Vannet er satt på eller stengt siden, eller saken er avsluttet. Angre det siste først.
   not_shut_off: Stengingen er ikke meldt utført. Meld den utført først, eller avvis den hvis vannet ikke ble stengt.
   nobody_to_tell: Dere skal ikke varsle noen for denne bestillingen.
   no_inspection: Bare en befaring kan være i orden eller ikke.

@@ -35,7 +35,7 @@ reason:
   no_time: Gi bestillinga ei tid først.
   no_crew: Vel eit arbeidslag under «Gi ny tid» først.
   too_late_to_undo: Det er meir enn eit døgn sidan.
-  followed: Noko har skjedd etterpå, så det kan ikkje angrast.
+  followed: Vatnet er sett på eller stengt sidan, eller saka er avslutta. Angre det siste først.
   not_shut_off: Stenginga er ikkje meld utført. Meld henne utført først, eller avvis henne om vatnet ikkje vart stengt.
   nobody_to_tell: De skal ikkje varsle nokon for denne bestillinga.
   no_inspection: Berre ei synfaring kan vere i orden eller ikkje.

@@ -14,7 +14,7 @@ record:
   fact:
     order: Order
     kind: Work
-    starts_at: Time
+    starts_at: Scheduled time
     until: New deadline
     from: From firm
     to: To firm

@@ -14,7 +14,7 @@ record:
   fact:
     order: Bestilling
     kind: Arbeid
-    starts_at: Tidspunkt
+    starts_at: Planlagt tid
     until: Ny frist
     from: Fra foretak
     to: Til foretak

@@ -14,7 +14,7 @@ record:
   fact:
     order: Bestilling
     kind: Arbeid
-    starts_at: Tidspunkt
+    starts_at: Planlagd tid
     until: Ny frist
     from: Frå føretak
     to: Til føretak

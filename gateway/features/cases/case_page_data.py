@@ -61,7 +61,9 @@ class CasePageData:
             "type": self.type,
             "timeline": self.timeline,
             "supplemented": any(entry.action == "supplement" for entry in self.timeline),
-            "built_remark": built_remark((each.action, each.facts) for each in self.timeline),
+            "built_remark": built_remark(
+                ((each.at, each.action, each.facts) for each in self.timeline), self.case.checklist
+            ),
             "is_completed_before_decision": self._is_completed_before_decision,
             "sent_later": self._sent_later,
             "dialogue": self.dialogue,

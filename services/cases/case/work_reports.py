@@ -13,7 +13,6 @@ from services.cases.store import cases
 
 REPORTS = ("report_start", "deliver_completion")
 LAPSE = "lapse_ended"
-DEVIATIONS_KIND = "AVVIK"
 
 
 def before(case: LockedCase) -> dict[str, str]:
@@ -36,9 +35,7 @@ def undo(case: LockedCase, reason: str) -> None:
 
 
 def remark(case: GuardedCase) -> str:
-    """Return what the firm last wrote about the completed work, and its note on deviations."""
+    """Return what the firm last wrote about the completed work."""
     history = cases.list_history(case.work.session, case.row.id) if case.row.completed_on else ()
-    reported = built_remark((each.action, each.facts) for each in history)
-    items = case.after_approval.checklist().items
-    notes = [x.text for x in items if x.kind == DEVIATIONS_KIND and x.status != "returned"]
-    return "\n\n".join(filter(None, dict.fromkeys([reported, *notes])))
+    steps = ((each.at, each.action, each.facts) for each in history)
+    return built_remark(steps, case.after_approval.checklist())

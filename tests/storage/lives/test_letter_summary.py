@@ -105,6 +105,23 @@ def test_the_completion_letter_has_the_firms_note_on_deviations(life):
     assert "La 50 mm" in life.town.letter(case.case_id, "completion")
 
 
+def test_a_correction_replaces_the_note_on_deviations(life):
+    case = report_completion(life)
+    item = case.checklist.items[0].item
+    life.others.call(DeliverItem(**life.on, item="deviations", text="La 50 mm"), "a")
+    life.others.call(ReturnDocumentation(**life.on, returned=[{"item": item, "reason": "Legg om"}]))
+    life.others.call(DeliverItem(**life.on, item=item, text="Rettet"), "a")
+    page = life.town.get("a", f"/saker/{case.case_id}/dokumentasjon").text
+    assert page.count("Teksten kommer med i ferdigbrevet") == 2
+    assert "La 50 mm</textarea>" in page
+
+    life.others.call(DeliverFinalDocumentation(**life.on, text="Lagt om til 32 mm"), "a")
+    life.others.call(ApproveDocumentation(**life.on, sure=True))
+
+    letter = life.town.letter(case.case_id, "completion")
+    assert ("La 50 mm" in letter, "Lagt om til 32 mm" in letter) == (False, True)
+
+
 def test_an_overdue_case_promises_no_day_that_has_passed(life):
     life.town.portal.sql("cases", """UPDATE "case" SET expected_by = '2027-01-01'""")
 

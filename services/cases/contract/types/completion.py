@@ -190,12 +190,23 @@ class ReturnedItem(Message):
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
-def built_remark(steps: Iterable[tuple[str, Mapping[str, object]]]) -> str:
-    """Return the completion report's text as corrected, from a history's actions and facts."""
+DEVIATIONS_KIND = "AVVIK"
+
+
+def built_remark(
+    steps: Iterable[tuple[datetime, str, Mapping[str, object]]], checklist: Checklist
+) -> str:
+    """Return the firm's description of what it built, from a history's times, actions and facts.
+
+    It joins the completion report's text and the note on deviations. A correction replaces both.
+    """
     remark: object = ""
-    for action, facts in steps:
+    notes = [x for x in checklist.items if x.kind == DEVIATIONS_KIND and x.status != "returned"]
+    for at, action, facts in steps:
         if action == "deliver_completion":
             remark = facts.get("reason")
-        elif action == "deliver_final_documentation":
-            remark = facts.get("reason", remark)
-    return str(remark or "")
+        elif action == "deliver_final_documentation" and "reason" in facts:
+            remark = facts["reason"]
+            notes = [each for each in notes if each.delivered_at and each.delivered_at > at]
+    texts = dict.fromkeys([str(remark or ""), *(each.text for each in notes)])
+    return "\n\n".join(filter(None, texts))

@@ -40,12 +40,14 @@ def list_work_nearby(request: ListWorkNearby, work: Work) -> WorkNearby:
 
 
 def _work_sites(work: Work, at: Corner) -> Iterator[WorkSite]:
-    cases = store.list_active(work, at)
+    active = store.list_active(work, at)
+    cases = list(dict.fromkeys([*active, *store.list_with_shut_off(work, at)]))
     orders = store.orders_by_case(work, cases)
     for case in cases:
         own = orders.get(case.id, [])
-        today = [order for order in own if _is_today(work, order)]
-        trench, shut_offs = _trench(work, case, today), _shut_offs(own, today)
+        today = [order for order in own if case in active and _is_today(work, order)]
+        trench = _trench(work, case, today) if case in active else None
+        shut_offs = _shut_offs(own, today)
         if (trench or shut_offs) and (site := _site(work, case, at)):
             in_charge = f"{case.form.get(FITTER_FIELD, '')}, {case.form.get(MOBILE_FIELD, '')}"
             others = [order for order in own if order.status not in ABANDONED]

@@ -161,14 +161,25 @@ def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
     )
 
 
+def is_recent_shut_off(work: Work) -> ColumnElement[bool]:
+    """Match the utility's shut-offs that were done within `SHUT_OFF_WARNING_PERIOD`."""
+    starts_at, since = WorkOrder.starts_at, work.now - SHUT_OFF_WARNING_PERIOD
+    return and_(
+        WorkOrder.utility == work.actor.utility,
+        # Only bounds the index scan, with room for a shut-off that was reported late.
+        or_(starts_at.is_(None), starts_at > since - SHUT_OFF_WARNING_PERIOD),
+        WorkOrder.kind == "shut_off",
+        WorkOrder.status == "done",
+        _changed_at(WorkOrder) > since,
+    )
+
+
 def list_cases_left_off(work: Work) -> Sequence[str]:
     """Return the ids of the cases in which the actor's firm must order a time for the turn-on."""
-    firm_id, starts_at = work.actor.firm_id, WorkOrder.starts_at
+    firm_id = work.actor.firm_id
     found = select(WorkOrder.case_id).where(
-        WorkOrder.utility == work.actor.utility,
+        is_recent_shut_off(work),
         or_(WorkOrder.firm_id == firm_id, WorkOrder.applicant_id == firm_id),
-        # Only bounds the index scan, with room for a shut-off that was reported late.
-        or_(starts_at.is_(None), starts_at > work.now - 2 * SHUT_OFF_WARNING_PERIOD),
         _leaves_water_off(work.now),
     )
     return work.session.scalars(found.distinct()).all()
@@ -177,11 +188,7 @@ def list_cases_left_off(work: Work) -> Sequence[str]:
 def list_done_shut_offs(work: Work, firm_id: str) -> Sequence[WorkOrder]:
     """Return the shut-offs that were recently done for a firm, the latest first."""
     found = select(WorkOrder).where(
-        _visible(work.actor),
-        WorkOrder.firm_id == firm_id,
-        WorkOrder.kind == "shut_off",
-        WorkOrder.status == "done",
-        _changed_at(WorkOrder) > work.now - SHUT_OFF_WARNING_PERIOD,
+        _visible(work.actor), WorkOrder.firm_id == firm_id, is_recent_shut_off(work)
     )
     return work.session.scalars(found.order_by(_changed_at(WorkOrder).desc())).all()
 

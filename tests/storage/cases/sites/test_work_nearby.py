@@ -7,7 +7,7 @@ from datetime import datetime, time
 import pytest
 
 from services.cases.contract.operations.completion import DeliverCompletion, DeliverItem
-from services.cases.contract.operations.endings import ReportStart
+from services.cases.contract.operations.endings import CloseCase, ReportStart
 from services.cases.contract.operations.orders import CancelOrder, CompleteOrder
 from services.cases.contract.operations.sites import ListWorkNearby
 from services.cases.sites.rules import contacts_in
@@ -98,6 +98,19 @@ def test_a_shut_off_is_shown_on_its_day_and_until_the_water_is_back(driver):
     driver.request(CompleteOrder(order_id=off.order_id), ZONE)
     driver.later(days=4)
     assert [each.water_is_off for each in driver.request(QUERY, DUTY).sites[0].shut_offs] == [True]
+    driver.request(CompleteOrder(order_id=on.order_id), ZONE)
+    assert sites(driver) == []
+
+
+def test_water_that_is_off_is_shown_although_the_case_is_closed(driver):
+    case = permitted(driver, place(10))
+    off = driver.request(ordering(case), FIRM)
+    on = driver.request(ordering(case, FRIDAY, kind="turn_on"), FIRM)
+    driver.at(morning_of(THURSDAY))
+    driver.request(CompleteOrder(order_id=off.order_id), ZONE)
+    driver.request(CloseCase(case_id=case.case_id, reason="Ferdig", sure=True), CASEWORKER)
+
+    assert sites(driver) == [(case.case_id, None, 10)]
     driver.request(CompleteOrder(order_id=on.order_id), ZONE)
     assert sites(driver) == []
 

@@ -338,7 +338,7 @@ def _was_left_alone(context: Context, name: str) -> bool:
     Such a field shows the value that the other user saved.
     """
     problem, typed = context.get("problem"), context.get("typed")
-    if problem is None or typed is None or problem.code != "Overtaken":
+    if problem is None or typed is None or problem.code not in ("Overtaken", "CaseChanged"):
         return False
     return name in str(typed.get("untouched", "")).split()
 
@@ -347,7 +347,9 @@ def _was_left_alone(context: Context, name: str) -> bool:
 def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
     """Return whether, after an edit conflict, the user's input differs from the `saved` value."""
     problem, typed = context.get("problem"), context.get("typed")
-    if problem is None or problem.code != "Overtaken" or name not in typed:
+    if problem is None or name not in (typed or ()):
+        return False
+    if problem.code != "Overtaken" and not (problem.code == "CaseChanged" and saved):
         return False
     if _was_left_alone(context, name):
         return False

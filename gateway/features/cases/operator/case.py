@@ -121,6 +121,8 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
         refused.typed["outcome"] = ""  # the outcome was chosen for an older case version
+        untouched = str(refused.typed.get("untouched", "")).split()
+        refused.typed["untouched"] = " ".join(each for each in untouched if each != "outcome")
     values = {
         **_values(caller, data),
         **await letter_form_values(request, content),

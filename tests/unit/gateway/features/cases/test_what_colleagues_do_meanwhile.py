@@ -196,3 +196,20 @@ async def test_an_outcome_stays_chosen_unless_the_case_has_changed_meanwhile(
     page = await staff_client.post("/saker/case-1/vedtak", data=fields, headers=by_cookie("sigrid"))
     assert page.status_code == 409
     assert re.findall(r'name="outcome" value="(\w+)" checked', page.text) == chosen
+
+
+async def test_a_replaced_proposal_fills_the_fields_that_the_approver_left_alone(staff_client, bus):
+    bus.open_session("sigrid", SIGRID, "operator")
+    outcome = {"outcome": "approved_with_conditions"}
+    new = {**outcome, "text": "Ny grunn", "conditions": ["Nytt krav"]}
+    new |= {"proposed_by": {"person_id": "siri", "name": "Siri"}}
+    actions = [{"name": "decide", "enabled": True}]
+    show_case(bus, status="awaiting_approval", actions=actions, proposal=new)
+    bus.answer(DecideCase, RemoteRefusal("CaseChanged", "conflict"))
+    old = {**outcome, "text": "Min grunn", "conditions": "Gammelt krav"}
+    old |= {"untouched": "outcome conditions"}
+
+    page = await staff_client.post("/saker/case-1/vedtak", data=old, headers=by_cookie("sigrid"))
+    for shown in ("Nytt krav</textarea>", "Min grunn</textarea>", "Nå er dette lagret: Ny grunn"):
+        assert shown in page.text
+    assert not re.search(r'name="outcome"\s+value="\w+"\s+checked', page.text)

@@ -6,8 +6,8 @@ incidents:
     alle: All
   water_off:
     unknown: The reporter does not know whether the water is shut off.
-    'yes': The water is shut off, according to the report.
-    partly: The water is partly shut off, according to the report.
+    'yes': The water is shut off.
+    partly: The water is partly shut off.
     'no': The water is not shut off, according to the report.
   taken: Acknowledged {when} by {name}
   paged: Duty officer alerted {when}.

@@ -6,8 +6,8 @@ incidents:
     alle: Alle
   water_off:
     unknown: Innmelderen vet ikke om vannet er stengt.
-    'yes': Vannet er stengt, ifølge meldingen.
-    partly: Vannet er delvis stengt, ifølge meldingen.
+    'yes': Vannet er stengt.
+    partly: Vannet er delvis stengt.
     'no': Vannet er ikke stengt, ifølge meldingen.
   taken: Tatt {when} av {name}
   paged: Vakten varslet {when}.

@@ -6,8 +6,8 @@ incidents:
     alle: Alle
   water_off:
     unknown: Innmeldaren veit ikkje om vatnet er stengt.
-    'yes': Vatnet er stengt, ifølgje meldinga.
-    partly: Vatnet er delvis stengt, ifølgje meldinga.
+    'yes': Vatnet er stengt.
+    partly: Vatnet er delvis stengt.
     'no': Vatnet er ikkje stengt, ifølgje meldinga.
   taken: Teken {when} av {name}
   paged: Vakta varsla {when}.

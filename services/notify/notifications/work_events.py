@@ -14,20 +14,21 @@ from services.notify.delivery import enqueue
 from services.notify.delivery.messages import case_values
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import in_language, word
+from services.notify.delivery.store import preferences
 from services.notify.directory.store import Recipient
 from services.notify.notifications.case_events import Notification, caseworker, contact, firm
 
 
 def zone(
-    _work: Work,
+    work: Work,
     event: orders.OrderPlaced
     | orders.OrderRouted
     | orders.OrderCancelled
     | orders.UrgentOrderRegistered,
 ) -> Sequence[Recipient]:
-    """Return the zone's e-mail address as a recipient, if it has one."""
+    """Return the zone's e-mail address, or without one the zone operators who want new work."""
     if not event.zone_email:
-        return []
+        return preferences.wanting_new_work(work.session, work.actor.utility, "zone_operator")
     return [Recipient(key=f"zone:{event.order.zone}", language="nb", email=event.zone_email)]
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+from datetime import date
 from io import BytesIO
 
 import pypdfium2
@@ -87,3 +88,20 @@ def test_a_letter_has_the_utilitys_logo_and_colour(life):
     colours = {colour for _, colour in page.getcolors(100_000)}
     assert {(0, 255, 0), (0x8C, 0x35, 0x24)} <= colours
     assert (0x0B, 0x5C, 0x80) not in colours
+
+
+def test_an_order_in_a_zone_without_an_address_is_announced(life):
+    life.town.portal.sql("cases", "UPDATE zone SET email = ''")
+    life.approve()
+    life.order("a", "tapping", date(2027, 1, 14))
+
+    assert any(mail.startswith("Ny bestilling") for mail in life.town.mail_to(STAFF))
+
+
+def test_the_order_form_links_to_revised_plans_only_if_they_are_offered(life):
+    life.approve()
+    path = f"/saker/{life.town.case_id}/bestill?type=tapping"
+    assert "Send reviderte planer" in life.town.shown(path, "a")
+    life.others.call(SetRules(not_offered=["REV"]))
+
+    assert "Send reviderte planer" not in life.town.shown(path, "a")

@@ -61,7 +61,7 @@ refusal:
   WindowTaken: That time slot is taken.
   OrderMoved: The order has been rescheduled since you opened this page.
   NoWorkThatDay: We are not available then.
-  PlansChanged: Submit revised plans first. You can order once they are approved.
+  PlansChanged: Submit revised plans first. You can order once they are approved. If there is no form for them, send them in a message on the case.
   AnswerMissing: The order is incomplete.
   ChangeTooLate: It is too late to change the order. Call the zone.
   NoSuchCrew: The zone has no such crew.

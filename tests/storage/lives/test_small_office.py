@@ -13,9 +13,11 @@ from PIL import Image
 from services.cases.contract.operations.decisions import ProposeDecision
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.rules import SetRules
+from services.cases.contract.operations.zones import RouteCase, SetZone
 from services.identity.contract.operations.people import ImportPerson
 from services.identity.contract.operations.utilities import DescribeUtility, SetLogo
 from services.identity.people.actors import signer
+from services.notify.contract.operations.contacts import SetContact
 from services.notify.contract.operations.preferences import GetPreferences, SetPreferences
 from tests.journeys.visitor import PASSWORD
 from tests.storage.lives.town import UTILITY
@@ -105,3 +107,14 @@ def test_the_order_form_links_to_revised_plans_only_if_they_are_offered(life):
     life.others.call(SetRules(not_offered=["REV"]))
 
     assert "Send reviderte planer" not in life.town.shown(path, "a")
+
+
+def test_the_checklists_number_is_shown_on_the_cases_of_a_zone_without_one(life):
+    life.call("staff", SetZone(code="hele", name="Hele"))
+    life.call("staff", SetContact(purpose="emergency", name="Vakt", phone="55500098"))
+    life.others.call(RouteCase(**life.on, zone="hele"))
+    form = {"postal_address": "Kaien 1\n5003 Vik", "phone": "55500077", "email": "va@liv.example"}
+    form["seen"] = life.call("staff", DescribeUtility()).version
+
+    assert life.town.post("/oppsett/klart/kontakt", form).is_redirect
+    assert "Ring oss : Hele, 55 50 00 77" in life.town.shown(f"/saker/{life.town.case_id}", "a")

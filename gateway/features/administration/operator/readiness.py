@@ -27,7 +27,7 @@ from gateway.ui.site_context import SiteContextCache
 from gateway.ui.step_up import require_recent_step_up
 from gateway.ui.surveys import system_name
 from services.cases.contract.operations.rules import SetRules
-from services.cases.contract.operations.zones import SetZone
+from services.cases.contract.operations.zones import ListZones, SetZone, SetZoneContact
 from services.cases.contract.types.zones import HIGHEST
 from services.identity.contract.operations.invitations import InviteStaff
 from services.identity.contract.operations.utilities import DescribeUtility
@@ -150,7 +150,7 @@ async def set_up_area(request: Request, caller: Administrator) -> Response:
 @router.post(f"{PATH}/kontakt")
 @on_refusal(show_readiness, **LETTERHEAD_FIELDS)
 async def set_up_contacts(request: Request, caller: Administrator) -> Response:
-    """Use one phone number and address for letters, and for the contact points that are missing."""
+    """Use one number and address for letters and missing contacts, and the number for zones."""
     form = await read_form(request)
     own = await submit(request, caller, DescribeUtility, letterhead=read_letterhead(form))
     known = await caller.call(ListContacts(utility=caller.utility))
@@ -158,6 +158,10 @@ async def set_up_contacts(request: Request, caller: Administrator) -> Response:
         ways = {"phone": own.duty_phone} if purpose == "emergency" else form.texts("phone", "email")
         contact = validate(SetContact, {"purpose": purpose, "name": own.name, **ways})
         await caller.call(contact, step=purpose)
+    for zone in (await caller.call(ListZones(outlines=False))).items:
+        if not zone.phone:
+            values = {"code": zone.code, "phone": form.text("phone"), "email": zone.email}
+            await caller.call(validate(SetZoneContact, values), step=f"zone-{zone.code}")
     return redirect(PATH)
 
 

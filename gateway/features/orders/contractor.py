@@ -15,7 +15,7 @@ from gateway.platform.session import Caller, Contractor
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
-from services.cases.contract.operations.catalogue import GetCaseType
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.order_rules import GetOrderRules
 from services.cases.contract.operations.orders import (
     CancelOrder,
@@ -51,9 +51,9 @@ async def show_new_order(
     )
     kinds = [each for each in rules.kinds if each.offered and each.kind in case.order_kinds]
     chosen = next((each for each in kinds if each.kind == kind), None)
-    offer = offer_on = revised_plans = None
+    offer = offer_on = catalogue = None
     if chosen:
-        revised_plans = await or_none(caller.call(GetCaseType(utility=caller.utility, code="REV")))
+        catalogue = await or_none(caller.call(ListCaseTypes(utility=caller.utility)))
         offer = await caller.call(ListOrderDays(kind=chosen.kind, case_id=case_id))
     if chosen and chosen.kind == "shut_off" and any(each.kind == "turn_on" for each in kinds):
         offer_on = await caller.call(ListOrderDays(kind="turn_on", case_id=case_id))
@@ -70,7 +70,7 @@ async def show_new_order(
         days_on=offer_on.items if offer_on else [],
         offer=offer,
         offer_on=offer_on,
-        revised_plans=revised_plans,
+        offered_types=[each.code for each in catalogue.items] if catalogue else [],
         first_free=min(free, default=(date.min, time.min)),
         on_site=await _on_site(caller, case) if chosen else "",
     )

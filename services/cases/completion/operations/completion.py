@@ -328,7 +328,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
     InvalidRequest if the last trench inspection failed, a question is unanswered or (with
-    `check_water`) the water is left off, unless confirmed with `sure`.
+    `check_water` or `check_turned_on`) the water is left off, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
@@ -339,7 +339,8 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     case.ensure_no_question(
         sure=request.sure,
         not_in_order=needs_reinspection(placed),
-        water_off=request.check_water and Water(placed).is_off,
+        water_off=(request.check_water and Water(placed).lacks_turn_on_order)
+        or (request.check_turned_on and Water(placed).is_off),
     )
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():

@@ -148,6 +148,8 @@ class ApproveDocumentation(Judgement, ConfirmsObjections):
     """Confirms ending the case despite a failed open-trench inspection."""
     check_water: bool = False
     """Also require `sure` while the water is off with no order to turn it on."""
+    check_turned_on: bool = False
+    """Also require `sure` while the water is off, even if a turn-on is ordered."""
 
 
 class OrderCompletionLetter(Command[CaseView]):

@@ -287,6 +287,6 @@ def test_approving_documentation_while_the_water_is_off_needs_confirmation(
     for part in driver.look(approved).checklist.owed:
         driver.request(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
     driver.request(DeliverCompletion(case_id=case_id), FIRM)
-    approve = ApproveDocumentation(case_id=case_id, check_water=True)
+    approve = ApproveDocumentation(case_id=case_id, check_water=True, check_turned_on=has_turn_on)
     assert [error.code for error in driver.refused(approve, CASEWORKER).errors] == ["water_off"]
     assert driver.request(approve.model_copy(update={"sure": True}), CASEWORKER).status == "closed"

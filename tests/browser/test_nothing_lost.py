@@ -200,6 +200,8 @@ def test_photo_over_the_file_limit_is_not_shown_as_received(
     firm.page.unroute("**/parts/*")
     for route in held:
         route.continue_()
+    for at in range(20):  # they are uploaded in turn, so each gets its own timeout
+        expect(box.locator("[data-kept] .file").nth(at)).to_be_attached()
     expect(box.locator("[data-kept] .file")).to_have_count(20)
     expect(firm.page.locator("[data-saved]")).to_contain_text("Lagret kl.")
     firm.page.reload()

@@ -104,8 +104,9 @@ def test_an_app_is_moved_only_when_the_new_one_is_confirmed(driver, nora, app) -
     assert isinstance(driver.refused(ConfirmTotp(code=code_of(app)), nora), WrongCode)
     driver.request(by_app(driver, code_of(app)))
 
-    driver.request(ConfirmTotp(code=code_of(new)), nora)
-    assert isinstance(driver.refused(by_app(driver, code_of(new))), WrongCode)
+    used = code_of(new)
+    driver.request(ConfirmTotp(code=used), nora)
+    assert isinstance(driver.refused(by_app(driver, used)), WrongCode)
     driver.later(30)
     assert isinstance(driver.refused(by_app(driver, code_of(app))), WrongCode)
     assert driver.request(by_app(driver, code_of(new))).person.email == NORA

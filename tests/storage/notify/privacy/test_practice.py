@@ -69,7 +69,7 @@ def practising(driver: Driver) -> Driver:
         posts=[{"utility": PRACTICE, "roles": ["duty_officer"]}],
     )
     driver.consume(player, utility=PRACTICE)
-    begins_on, hand_over = clock.today().replace(day=1), "08:00"
+    begins_on, hand_over = clock.today() - timedelta(days=1), "08:00"
     turns = {"begins_on": begins_on, "hand_over": hand_over, "days": 7, "people": ["vakt"]}
     driver.request(SetRotation.model_validate({"line": "first", **turns}), PLAYER)
     driver.request(report(PRACTICE, "A-222222"))

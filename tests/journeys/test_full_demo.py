@@ -49,7 +49,8 @@ WORK_BY_ROLE = {
     "firm_registrar": "Djupgrøft Maskin AS",
     "editor": "Vi spyler ledningsnettet i sone nord",
 }
-PROBLEM = re.compile(r'"level": "(error|critical)"|Traceback')
+PROBLEM = re.compile(r"\[(error|critical) *\]|Traceback")
+LOG_ENTRY_START = re.compile(r"\n(?=\d{4}-\d\d-\d\d)")
 
 
 @pytest.fixture(scope="module")
@@ -236,12 +237,14 @@ def test_no_event_is_parked_and_every_audit_chain_is_intact(demo: Description) -
 
 def test_no_process_has_logged_an_error(demo: Description) -> None:
     logs = DataFolder(Path(demo.data_dir)).logs.glob("*.log")
-    lines = [line for log in logs for line in log.read_text(errors="replace").splitlines()]
-    assert lines
+    texts = {log.stem: log.read_text(errors="replace") for log in logs}
+    entries = [f"{name}: {x}" for name, text in texts.items() for x in LOG_ENTRY_START.split(text)]
+    assert "[info " in texts["cases"]
     if float(os.environ.get("CLOCK_OFFSET") or 0) > 0:
         # The heartbeat compares the moved clock with the modification time of the lifeline's file.
-        lines = [line for line in lines if '{"parts": ["lifeline"], "event"' not in line]
-    assert [line for line in lines if PROBLEM.search(line)] == []
+        entries = [each for each in entries if "parts=['lifeline']" not in each]
+    problems = [each for each in entries if PROBLEM.search(each)]
+    assert not problems, "\n".join(problems)
 
 
 def test_the_export_has_every_case_file_and_meter(log_in, demo, tmp_path):

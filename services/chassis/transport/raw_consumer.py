@@ -23,6 +23,8 @@ TRANSPORT_OPTIONS: dict[str, Any] = {
 DRAIN_SECONDS = 20.0
 MAX_PAUSE_SECONDS = 2.0
 SETUP_TIMEOUT_SECONDS = 5.0
+FIRST_SETUP_FACTOR = 6
+"""The first setup gets longer, as it shares the process with every periodic task's first run."""
 COUNT_DEAD_SECONDS = 30.0
 _consuming = False
 
@@ -50,6 +52,7 @@ class RawQueueConsumer(QueueConsumer):
         self._drain_until = float("inf")
         self._paused: set[Any] = set()
         self._count_dead_at = 0.0
+        self._setup_seconds = SETUP_TIMEOUT_SECONDS * FIRST_SETUP_FACTOR
 
     def handle_message(self, provider: Any, body: None, message: Any) -> None:
         """Pass a message to its provider in a new green thread."""
@@ -123,7 +126,8 @@ class RawQueueConsumer(QueueConsumer):
                 interval_step=0.4,
                 interval_max=MAX_PAUSE_SECONDS,
             )
-            self._setting_up = Timeout(SETUP_TIMEOUT_SECONDS, ConsumerSetupTimeout())
+            self._setting_up = Timeout(self._setup_seconds, ConsumerSetupTimeout())
+            self._setup_seconds = SETUP_TIMEOUT_SECONDS
             try:
                 yield connection
             except Exception:

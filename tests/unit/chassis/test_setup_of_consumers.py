@@ -71,6 +71,15 @@ def test_timeout_does_not_apply_once_the_consumer_is_ready(
     assert not connection.dropped
 
 
+def test_only_the_first_setup_may_be_slow(connection: Connection) -> None:
+    consumer = RawQueueConsumer()
+    with consumer.establish_connection():
+        eventlet.sleep(0.06)
+
+    with pytest.raises(ConsumerSetupTimeout), consumer.establish_connection():
+        eventlet.sleep(0.06)
+
+
 def test_kombu_treats_the_timeout_as_a_connection_error() -> None:
     assert issubclass(
         ConsumerSetupTimeout, kombu.connection.Connection("amqp://").connection_errors

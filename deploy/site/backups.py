@@ -26,6 +26,7 @@ _STORED_FILES = ("--include=/objects/", "--include=/objects/**/", f"--include=/o
 _EXPECTED = ("objects", "????-??-??T??????", "lost+found", "[.@#]*")
 """What an unused destination may hold: an interrupted copy, and a disk's or NAS's own folders."""
 NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
+CHECK_FAILED = "The newest backup failed its check. Take a new one, and check that."
 _NOT_COPIED = "The backups could not be copied to"
 
 
@@ -55,6 +56,16 @@ def backup(site: SiteFolder, *arguments: str) -> None:
         site.backup_failure.write_text(failure)
         raise
     site.backup_failure.unlink(missing_ok=True)
+
+
+def check(site: SiteFolder, name: str) -> None:
+    """Check a backup. If the newest one fails, `watch` reports it until the next backup."""
+    try:
+        run_tool(site, "check", *name.split())
+    except subprocess.CalledProcessError:
+        if name in ("", *site.backup_names[-1:]):
+            site.backup_failure.write_text(CHECK_FAILED)
+        raise
 
 
 def copy(site: SiteFolder, destination: str) -> None:

@@ -147,7 +147,7 @@ def run(site: SiteFolder, chosen: argparse.Namespace, rest: list[str]) -> int:
         case "copy-backups":
             backups.copy(site, chosen.destination)
         case "check-backup":
-            backups.run_tool(site, "check", *chosen.name.split())
+            backups.check(site, chosen.name)
         case "restore":
             _remember_places(site, chosen)
             with site.locked():

@@ -20,7 +20,7 @@ from deploy.images.site_size import is_small, left_out
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.processes import SERVICES
-from deploy.site.backups import NO_COPY
+from deploy.site.backups import CHECK_FAILED, NO_COPY
 from deploy.site.compose import docker_output
 from deploy.site.folder import SiteFolder
 
@@ -67,7 +67,8 @@ def _backups(site: SiteFolder) -> Iterator[Problem]:
     taken = [Backup(Path(name)).taken_at.timestamp() for name in site.backup_names]
     advice = "Run `./entreprenorportalen site backup` to see why."
     if site.backup_failure.exists():
-        yield "backup", f"{site.backup_failure.read_text()} {advice}"
+        failure = site.backup_failure.read_text()
+        yield "backup", failure if failure == CHECK_FAILED else f"{failure} {advice}"
     elif time.time() - max(taken, default=site.facts["started"]) > MAX_BACKUP_AGE:
         yield "backup", f"No backup has been taken for more than a day. {advice}"
     if taken and (missing := Backup(site.backups / site.backup_names[-1]).missing):

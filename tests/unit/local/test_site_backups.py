@@ -184,7 +184,7 @@ def mails(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    "problem", ["documents-inspector", "backup failed", "GB free", "No backup"]
+    "problem", ["documents-inspector", "backup failed", "its check", "GB free", "No backup"]
 )
 def test_a_problem_is_mailed_once_and_so_is_its_end(mails, monkeypatch, problem):
     assert (commands.main(["watch"]), mails) == (0, [])
@@ -192,6 +192,9 @@ def test_a_problem_is_mailed_once_and_so_is_its_end(mails, monkeypatch, problem)
         if problem == "backup failed":
             broken.setenv("FAILS", "backup")
             commands.main(["backup"])
+        elif problem == "its check":
+            broken.setenv("FAILS", "backup")
+            commands.main(["check-backup"])
         elif problem == "GB free":
             broken.setattr(shutil, "disk_usage", lambda _: (100, 86, 14))
         elif problem == "No backup":

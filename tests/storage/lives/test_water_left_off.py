@@ -10,7 +10,7 @@ from services.chassis import clock
 from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
 from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident
-from services.notify.contract.operations.joining import JoinIncidents
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
 from services.notify.contract.operations.public_notices import (
     PublishPublicNotice,
     WritePublicNotice,
@@ -131,3 +131,14 @@ def test_merging_retains_that_the_water_is_off_again(life, is_logged):
     assert life.call("staff", GetIncident(reference=first)).is_water_off
     life.call("staff", RecordStep(reference=first, step="turn_on"))
     assert not life.call("staff", GetIncident(reference=first)).is_water_off
+
+
+def test_after_a_split_the_water_is_off_only_where_it_was_shut_off(life):
+    first, second = reported(life), reported(life)
+    life.call("staff", RecordStep(reference=first, step="arrive"))
+    life.call("staff", RecordStep(reference=second, step="shut_off"))
+    life.call("staff", JoinIncidents(reference=second, into=first))
+    life.call("staff", PartIncident(reference=second))
+
+    states = [life.call("staff", GetIncident(reference=each)).state for each in (first, second)]
+    assert states == ["on_site", "water_off"]

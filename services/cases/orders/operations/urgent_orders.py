@@ -76,13 +76,20 @@ def _add_turn_on(request: RegisterUrgentOrder, shut_off: LockedOrder) -> OrderVi
     placed = orders.list_of_case(work.session, off.case_id)
     if off not in still_off(placed):
         raise ActionNotOpen(action="order_work", status=off.status, reason="status")
-    for row in placed:
-        if row.kind == "turn_on" and row.status in OPEN and ends(row, off, placed):
-            return LockedOrder(case, row).view()
-    number = order_rules.next_number(order_rules.lock(work.session, off.utility), work.now)
-    order = LockedOrder.place(case, request, number, for_firm=off.firm)
-    case.note("order_work", order.facts())
-    case.update_waiting_on()
+    own = [x for x in placed if x.kind == "turn_on" and x.status in OPEN and ends(x, off, placed)]
+    if coming := [each for each in own if each.status != "postponed"]:
+        return LockedOrder(case, coming[0]).view()
+    if own:
+        order = LockedOrder(case, own[0])
+        order.row.urgent = True
+        order.record("accept", "accepted")
+    else:
+        number = order_rules.next_number(order_rules.lock(work.session, off.utility), work.now)
+        order = LockedOrder.place(case, request, number, for_firm=off.firm)
+        on_site = request.details.on_site or off.details.on_site
+        order.row.details = request.details.model_copy(update={"on_site": on_site})
+        case.note("order_work", order.facts())
+        case.update_waiting_on()
     order.emit(
         UrgentOrderRegistered,
         zone_email=order.zone_email,

@@ -5,12 +5,12 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.notify.contract.errors import NotToBeJoined
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
-from services.notify.contract.types.incidents import IncidentFacts, IncidentRow
+from services.notify.contract.types.incidents import IncidentFacts, IncidentRow, IncidentState
 from services.notify.incidents import water
 from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.locked_incident import LockedIncident, find_incident
-from services.notify.incidents.rules.transitions import BACK, furthest
-from services.notify.incidents.store import incidents
+from services.notify.incidents.rules.transitions import BACK, STEPS, furthest
+from services.notify.incidents.store import incident_log, incidents
 
 
 def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
@@ -74,10 +74,20 @@ def part_incident(request: PartIncident, work: Work) -> IncidentRow:
 
     Raises IncidentNotFound.
     """
+    whole = LockedIncident.load(work, request.reference).row
     incident = LockedIncident.load(work, request.reference, whole=False)
     if former := incident.row.part_of:
         incident.row.part_of = None
         incident.note("part", former)
+        if whole.state == "water_off" and not water.off_according_to(work.session, whole, work.now):
+            whole.state = _logged_state(work, whole.reference)
         if incident.row.state != "resolved":
             incident.take_over(Officer.requester_of(work))
     return incident.view()
+
+
+def _logged_state(work: Work, reference: str) -> IncidentState:
+    """Return the state to which the incident's own steps have led."""
+    targets: dict[str, IncidentState] = {name: step.target for name, step in STEPS.items()}
+    kinds = (each.kind for each in reversed(incident_log.entries(work.session, [reference])))
+    return next((targets[kind] for kind in kinds if kind in targets), "acknowledged")

@@ -27,6 +27,7 @@ from services.cases.contract.operations.orders import (
     ReopenOrder,
     ReportTold,
 )
+from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import Crew, OrderDetails, WantedTime
 from services.chassis.clock import OSLO
@@ -110,6 +111,24 @@ def test_the_water_is_listed_as_off_while_its_turn_on_is_postponed(driver, appro
     driver.request(PostponeOrder(order_id=on.order_id, reason="Frost"), ZONE)
 
     assert len(driver.request(ListOrders(water_off=True), ZONE).items) == 1
+
+
+@pytest.mark.parametrize("is_postponed", [True, False])
+def test_a_phoned_turn_on_has_a_contact_and_can_be_done_at_once(driver, approved, is_postponed):
+    placing = ordering(approved)
+    details = placing.details.model_copy(update={"on_site": "Ola 90000001"})
+    off = driver.request(placing.model_copy(update={"details": details}), FIRM)
+    driver.request(CompleteOrder(order_id=off.order_id), ZONE)
+    if is_postponed:
+        placing = ordering(approved, FRIDAY, kind="turn_on").model_copy(update={"details": details})
+        on = driver.request(placing, FIRM)
+        driver.request(PostponeOrder(order_id=on.order_id, reason="Frost"), ZONE)
+    phoned = {"orgnr": off.firm.orgnr, "place": "A", "details": {}, "shut_off_id": off.order_id}
+    on = driver.request(RegisterUrgentOrder(kind="turn_on", **phoned), ZONE)
+
+    assert on.details.on_site == "Ola 90000001"
+    driver.request(CompleteOrder(order_id=on.order_id), ZONE)
+    assert [each.status for each in driver.look(approved).orders] == ["done", "done"]
 
 
 def test_firm_that_cancels_a_turn_on_must_say_who_turns_the_water_on(

@@ -11,7 +11,7 @@ from fastapi import Request, Response
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, problem_for, read_form, submit, validate
-from gateway.ui.page import page, redirect
+from gateway.ui.page import modules_off, page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.fees import (
     MAX_AMOUNT_ORE,
@@ -32,10 +32,10 @@ Administrator = Annotated[Caller, access_to(AddPrice)]
 
 @router.get("/priser")
 async def show_prices(request: Request, caller: Reader) -> Response:
-    prices = await caller.call(GetPriceList())
-    return await page(
-        request, caller, "operator/prices.html", items=prices.items, today=clock.today()
-    )
+    items = (await caller.call(GetPriceList())).items
+    if "orders" in modules_off(request, caller):
+        items = [each for each in items if each.item.startswith("case:")]
+    return await page(request, caller, "operator/prices.html", items=items, today=clock.today())
 
 
 @router.post("/priser")

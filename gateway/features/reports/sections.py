@@ -80,4 +80,5 @@ CHAPTERS: dict[str, tuple[Section, ...]] = {
         Section("severity", "severity", _INCIDENTS, ("incidents",)),
     ),
 }
+MODULE_OF_CHAPTER = {"orders": "orders", "incidents": "duty_centre"}
 SECTIONS = {each.name: each for chapter in CHAPTERS.values() for each in chapter}

@@ -20,6 +20,7 @@ from services.cases.store import identity
 from services.chassis.keyed_hash import keyed_hash
 from services.chassis.messages import Actor
 from services.chassis.seal import seal
+from services.chassis.settings import settings
 
 CONTACT_FIELDS = ("owner_email", "owner_mobile")
 
@@ -33,11 +34,16 @@ def contact_in(form: dict[str, Any]) -> str:
     return next((str(form[name]) for name in CONTACT_FIELDS if form.get(name)), "")
 
 
+def can_reach(contact: str) -> bool:
+    """Return whether the contact is an e-mail address, or a number on a site with SMS."""
+    return "@" in contact or (bool(contact) and settings().telephony != "none")
+
+
 def send(case: LockedCase, news: OwnerNews, *, by: Actor | None = None) -> None:
-    """Send a link to the present recipient, if there is one. By default the portal sends it."""
+    """Send a link to the present recipient, if reachable. By default the portal sends it."""
     row, work, consent = case.row, case.work, Consent(case)
     owner, by = consent.owner, by or Actor.system("cases", row.utility)
-    if not owner.contact or not identity.uses(work.session, row.utility, "owner_links"):
+    if not can_reach(owner.contact) or not identity.uses(work.session, row.utility, "owner_links"):
         return
     secret, expires_at = secrets.token_hex(16), work.now + rules.LINK_LIFETIME
     OWNER.set(row, owner.model_copy(update={"sent_at": work.now}))

@@ -36,6 +36,8 @@ def send_owner_link(request: SendOwnerLink, work: Work) -> CaseView:
     _ensure_allowed(case, "link" if contact == owner.contact else "choose_recipient")
     if not contact:
         raise _refused("mobile", "missing")
+    if not links.can_reach(contact):
+        raise _refused("email", "required")
     sent = store.count_links(work.session, row.id, work.actor.firm_id) if case.by_firm else 0
     if sent >= rules.MAX_LINKS_BY_FIRM:
         raise _refused("mobile", "owner_links_spent")

@@ -19,9 +19,10 @@ from tests.journeys.test_modules import LINK, VARYING
 
 PROMISES = {
     "duty_centre": r"vaktsentral|duty centre|akutte meldinger:|melde noe akutt"
-    r"|\(/hendelser|\(/akutt",
+    r"|\(/hendelser|\(/akutt|tatt av vakten|ser også hendelsene|vakten til hendelsene",
     "orders": r"bestiller de(?:re)? (?:fr[aå]|det på) sak|bestiller arbeid"
-    r"|order work on|place an order on|må bestille før|what to order",
+    r"|order work on|place an order on|må bestille før|what to order"
+    r"|bestillinger (?:per|og)|bestilling planlagt|bomtur|stenging og påsetting|til dagens jobber",
     "seminars": r"fagdag|seminar",
     "news": r"nyhetene|nyhenda|\(/nyheter",
     "practice": r"\(/oving",

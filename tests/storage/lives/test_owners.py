@@ -30,6 +30,7 @@ from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.chassis import clock
 from services.chassis.i18n import show_date
+from services.chassis.settings import settings
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.identity.contract.operations.utilities import SetModules
 from tests.storage.cases.meter_forms import swap
@@ -61,6 +62,16 @@ def test_a_confirmation_is_journalled_as_authority_and_the_owner_gets_the_decisi
     assert [x for (x,) in life.town.portal.sql("notify", sent)] == ["owner_asked", "owner_informed"]
     with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
         life.answer_as_owner(confirms=False)
+
+
+def test_without_sms_no_link_counts_as_sent_to_a_mobile(life, monkeypatch):
+    life.call("a", SendOwnerLink(**life.on, mobile="+4790000099"))
+    monkeypatch.setitem(vars(settings()), "telephony", "none")
+
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        life.call("a", SendOwnerLink(**life.on))
+    life.approve()
+    assert len(life.links()) == 1
 
 
 def test_an_objection_is_shown_to_staff_and_the_firm_cannot_override_it(life):

@@ -24,10 +24,13 @@ def get_preferences(_request: GetPreferences, work: Work) -> Preferences:
         wanting = preferences.wanting_new_work(work.session, work.actor.utility, *work.actor.roles)
         is_on = any(each.person_id == work.actor.user_id for each in wanting)
         wishes = wishes.model_copy(update={"new_work": is_on})
+    always = {key: kind for key, kind in messages().items() if _is_mandatory(kind)}
+    if not contacts.uses(work.session, work.actor.utility, "orders"):
+        always = {key: kind for key, kind in always.items() if "order" not in kind.values}
     return Preferences(
         wishes=wishes,
         muted=[_muted(work, case_id) for case_id in (own.muted_cases if own else [])],
-        always=sorted(key for key, kind in messages().items() if _is_mandatory(kind)),
+        always=sorted(always),
     )
 
 

@@ -8,7 +8,7 @@ fees:
   turn_on: Turning the water back on
   wasted_trip: If we come and cannot do the work
   prices: Price list
-  prices_lead: Fees for cases, orders and wasted trips. The firm sees the price before it sends.
+  prices_lead: The fees that you charge. The firm sees the price before it sends.
   of_case: Case
   of_order: Order
   free: No fee
@@ -30,7 +30,7 @@ fees:
   applies_help: What has already been submitted or ordered retains its price.
   add: Save the price
   basis: Invoice basis
-  basis_lead: Fees for handled cases, completed work and wasted trips.
+  basis_lead: Fees that are ready to be invoiced.
   sum: 'Total for the period: {amount} plus {vat} in VAT'
   download: Download as CSV
   date: Date

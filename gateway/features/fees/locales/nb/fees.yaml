@@ -8,7 +8,7 @@ fees:
   turn_on: Sette på vannet igjen
   wasted_trip: Hvis vi kommer og ikke får gjort jobben
   prices: Prisliste
-  prices_lead: Gebyr for saker, bestillinger og bomturer. Foretaket ser prisen før det sender.
+  prices_lead: Gebyrene dere tar. Foretaket ser prisen før det sender.
   of_case: Sak
   of_order: Bestilling
   free: Ingen gebyr
@@ -30,7 +30,7 @@ fees:
   applies_help: Det som alt er sendt inn eller bestilt, beholder prisen sin.
   add: Lagre prisen
   basis: Fakturagrunnlag
-  basis_lead: Gebyr for behandlede saker, utført arbeid og bomturer.
+  basis_lead: Gebyrer som er klare til å faktureres.
   sum: 'Sum i perioden: {amount} pluss {vat} i mva.'
   download: Last ned som CSV
   date: Dato

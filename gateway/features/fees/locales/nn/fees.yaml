@@ -8,7 +8,7 @@ fees:
   turn_on: Setje på vatnet att
   wasted_trip: Dersom vi kjem og ikkje får gjort jobben
   prices: Prisliste
-  prices_lead: Gebyr for saker, bestillingar og bomturar. Føretaket ser prisen før det sender.
+  prices_lead: Gebyra de tek. Føretaket ser prisen før det sender.
   of_case: Sak
   of_order: Bestilling
   free: Ikkje gebyr
@@ -30,7 +30,7 @@ fees:
   applies_help: Det som alt er sendt inn eller bestilt, held på prisen sin.
   add: Lagre prisen
   basis: Fakturagrunnlag
-  basis_lead: Gebyr for behandla saker, utført arbeid og bomturar.
+  basis_lead: Gebyr som er klare til å fakturerast.
   sum: 'Sum i perioden: {amount} pluss {vat} i mva.'
   download: Last ned som CSV
   date: Dato

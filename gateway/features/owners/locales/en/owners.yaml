@@ -74,7 +74,7 @@ owner:
     file_pending: It counts once the file has been inspected.
     file_rejected: It does not count, because the file was rejected. Upload another.
   task:
-    waiting: Ask the owner to answer the link, or upload a signed authority.
+    waiting: The owner confirms through a link. You can instead upload a signed authority.
     objected: Talk to the owner. If you agree, the owner can confirm with the link. If not, withdraw the case or write to us.
   not_sent: The owner has no working link.
   cannot_confirm: Something in the case is shielded, so we cannot show what you would confirm. Give the firm a signed authority, or contact us.

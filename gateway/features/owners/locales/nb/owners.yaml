@@ -74,7 +74,7 @@ owner:
     file_pending: Teller når filen er kontrollert.
     file_rejected: Teller ikke, fordi filen ble avvist. Last opp en ny.
   task:
-    waiting: Be eieren svare på lenken, eller last opp en underskrevet fullmakt.
+    waiting: Eieren bekrefter med en lenke. Dere kan i stedet laste opp en underskrevet fullmakt.
     objected: Snakk med eieren. Blir dere enige, kan eieren bekrefte med lenken. Hvis ikke, kan dere trekke saken eller skrive til oss.
   not_sent: Eieren har ingen lenke som virker.
   cannot_confirm: Noe i saken er skjermet, så vi kan ikke vise hva du skal bekrefte. Gi foretaket en underskrevet fullmakt, eller ta kontakt med oss.

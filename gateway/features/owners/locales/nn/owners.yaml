@@ -74,7 +74,7 @@ owner:
     file_pending: Tel når fila er kontrollert.
     file_rejected: Tel ikkje, fordi fila vart avvist. Last opp ei ny.
   task:
-    waiting: Be eigaren svare på lenkja, eller last opp ei underskriven fullmakt.
+    waiting: Eigaren stadfestar med ei lenkje. De kan i staden laste opp ei underskriven fullmakt.
     objected: Snakk med eigaren. Blir de samde, kan eigaren stadfeste med lenkja. Om ikkje, kan de trekkje saka eller skrive til oss.
   not_sent: Eigaren har inga lenkje som verkar.
   cannot_confirm: Noko i saka er skjerma, så vi kan ikkje vise kva du skal stadfeste. Gi føretaket ei underskriven fullmakt, eller ta kontakt med oss.

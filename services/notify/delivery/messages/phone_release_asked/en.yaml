@@ -4,6 +4,6 @@ email:
   body: |
     Hello,
 
-    On {at}, the phone linked to your operator portal account was reported lost. Once a second administrator confirms this, the number will no longer be valid, and you will need to register a new one when you next log in.
+    On {at}, the phone linked to your operator portal account was reported lost. Once a second administrator confirms this, the phone will no longer be valid, and you will need to register a new one when you next log in.
 
     If you did not report this, contact {utility} immediately.

@@ -4,6 +4,6 @@ email:
   body: |
     Hei!
 
-    {at} ble det meldt at mobilen som hører til brukeren din i Operatørportalen, er mistet. Når én administrator til bekrefter det, gjelder ikke nummeret lenger, og du registrerer et nytt ved neste innlogging.
+    {at} ble det meldt at mobilen som hører til brukeren din i Operatørportalen, er mistet. Når én administrator til bekrefter det, gjelder ikke mobilen lenger, og du registrerer en ny ved neste innlogging.
 
     Var det ikke deg? Da må du kontakte {utility} med en gang.

@@ -4,6 +4,6 @@ email:
   body: |
     Hei!
 
-    {at} vart det meldt at mobilen som høyrer til brukaren din i Operatørportalen, er mista. Når éin administrator til stadfestar det, gjeld ikkje nummeret lenger, og du registrerer eit nytt ved neste innlogging.
+    {at} vart det meldt at mobilen som høyrer til brukaren din i Operatørportalen, er mista. Når éin administrator til stadfestar det, gjeld ikkje mobilen lenger, og du registrerer ein ny ved neste innlogging.
 
     Var det ikkje deg? Då må du kontakte {utility} med ein gong.

@@ -1,9 +1,9 @@
 sms: "Mobilnummeret er fjernet fra brukeren din i Entreprenørportalen ({at}) fordi mobilen er meldt mistet. Stemmer det ikke? Kontakt {utility} med en gang."
 email:
-  subject: Mobilnummeret på brukeren din er fjernet
+  subject: Mobilen på brukeren din er fjernet
   body: |
     Hei!
 
-    {at} ble mobilnummeret på brukeren din i Entreprenørportalen fjernet fordi mobilen er meldt mistet. Du er logget ut overalt. Ved neste innlogging får du en e-post som hjelper deg å registrere et nytt nummer.
+    {at} ble mobilen på brukeren din i Entreprenørportalen fjernet fordi den er meldt mistet. Du er logget ut overalt. Ved neste innlogging får du en e-post som hjelper deg å registrere en ny.
 
     Var det ikke deg? Da må du kontakte {utility} med en gang.

@@ -29,6 +29,7 @@ from services.cases.map_layers import sweeps as map_layers_sweeps
 from services.cases.messages import sweeps as messages_sweeps
 from services.cases.meters.plugin import Meters
 from services.cases.opinions import sweeps as opinions_sweeps
+from services.cases.orders import incident_water
 from services.cases.owners.plugin import Owners
 from services.cases.repair_orders import sweeps as repair_orders_sweeps
 from services.cases.repair_orders.plugin import RepairOrders
@@ -125,6 +126,7 @@ class CasesService:
     on_utility_configured = listen(identity.on_utility_configured)
     on_disposal_ordered = listen(disposal.on_disposal_ordered)
     on_practice_erased = listen(identity.on_practice_erased)
+    on_incident_water_restored = listen(incident_water.on_incident_water_restored)
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)
 

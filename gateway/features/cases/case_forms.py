@@ -169,7 +169,7 @@ def _closing(form: PostedForm) -> dict[str, Any]:
 
 
 def _final_approval(form: PostedForm) -> dict[str, Any]:
-    return {**_ending(form), "check_water": True, "check_turned_on": True}
+    return {**_ending(form), "check_water": True, "check_turned_on": True, "check_orders": True}
 
 
 def _extension(form: PostedForm) -> dict[str, Any]:

@@ -128,11 +128,15 @@ class LockedOrder(VisibleOrder):
 
         A turn-on order remains if the water is currently off.
         """
+        for row in cls.list_ending_with(case):
+            cls(case, row)._cancel(reason)
+
+    @staticmethod
+    def list_ending_with(case: LockedCase) -> list[WorkOrder]:
+        """Return the orders that `end_all` would cancel."""
         placed = orders.list_of_case(case.work.session, case.row.id)
         needed = "turn_on" if Water(placed).is_off else None
-        for row in placed:
-            if row.status in {*UPCOMING, "postponed"} and row.kind != needed:
-                cls(case, row)._cancel(reason)
+        return [x for x in placed if x.status in {*UPCOMING, "postponed"} and x.kind != needed]
 
     @classmethod
     def route_all(cls, case: LockedCase) -> None:

@@ -20,6 +20,12 @@ def ends(turn_on: WorkOrder, shut_off: WorkOrder, placed: Sequence[WorkOrder]) -
     return not own or _day(shut_off) in map(_day, own)
 
 
+def open_turn_ons(shut_off: WorkOrder, placed: Sequence[WorkOrder]) -> list[WorkOrder]:
+    """Return the open turn-ons that are meant for this shut-off."""
+    coming = (each for each in placed if each.kind == "turn_on" and each.status in OPEN)
+    return [each for each in coming if ends(each, shut_off, placed)]
+
+
 def is_backwards(order: WorkOrder, placed: Sequence[WorkOrder]) -> bool:
     """Return whether the pair that this order was placed in has its turn-on first."""
     pair = [x for x in placed if x.created_at == order.created_at and x.status in OPEN]

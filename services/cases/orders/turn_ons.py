@@ -5,16 +5,20 @@ from __future__ import annotations
 from datetime import UTC
 from typing import Any
 
+from services.cases.case.locked import LockedCase
 from services.cases.contract.events.orders import OrderPlaced, OrderPlanned, OrderProgressed
+from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.types.enums import OrderStatus
+from services.cases.contract.types.orders import OrderDetails
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.order_moves import CONFIRMED, OPEN, UPCOMING
 from services.cases.domain.order_times import Interval
+from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import Booked
 from services.cases.orders.outages import still_off
 from services.cases.orders.pairs import ends, last_start
-from services.cases.store import orders
+from services.cases.store import order_rules, orders
 from services.chassis.clock import OSLO
 
 
@@ -93,6 +97,20 @@ class TurnOn:
             on.emit(OrderPlaced, changed=True, zone_email=on.zone_email)
         else:
             on.emit(OrderProgressed)
+
+
+def place_urgent_turn_on(
+    case: LockedCase, shut_off: WorkOrder, details: OrderDetails | None = None
+) -> LockedOrder:
+    """Add an accepted turn-on for the shut-off's firm; the caller publishes the event."""
+    work, details = case.work, details or OrderDetails()
+    details = details.model_copy(update={"on_site": details.on_site or shut_off.details.on_site})
+    request = PlaceOrder(case_id=case.row.id, kind="turn_on", urgent=True, details=details)
+    number = order_rules.next_number(order_rules.lock(work.session, shut_off.utility), work.now)
+    order = LockedOrder.place(case, request, number, for_firm=shut_off.firm)
+    case.note("order_work", order.facts())
+    case.update_waiting_on()
+    return order
 
 
 def _find(order: LockedOrder) -> LockedOrder | None:

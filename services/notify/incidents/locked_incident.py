@@ -8,7 +8,11 @@ from typing import Self
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.notify.contract.errors import IncidentMovedOn, IncidentNotFound
-from services.notify.contract.events.incidents import IncidentAcknowledged, IncidentChanged
+from services.notify.contract.events.incidents import (
+    IncidentAcknowledged,
+    IncidentChanged,
+    IncidentWaterRestored,
+)
 from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
 from services.notify.delivery.messages.catalogue import word
 from services.notify.incidents.colleagues import Officer, notify_taken_over
@@ -130,6 +134,18 @@ class LockedIncident:
             reference=row.reference, what=what, state=row.state, by=name, at=at
         )
         work.emit(changed, utility=row.utility)
+        if what == "turn_on" and by is None:
+            for each in self.order_ids:
+                work.emit(
+                    IncidentWaterRestored(reference=row.reference, order_id=each, by=name, at=at)
+                )
+
+    @property
+    def order_ids(self) -> list[str]:
+        """The urgent orders of the incident and of those merged into it."""
+        reference = self.row.reference
+        parts = incidents.parts_of(self.work.session, [reference]).get(reference, ())
+        return sorted({each.facts.get("order_id", "") for each in (self.row, *parts)} - {""})
 
     def view(self) -> IncidentRow:
         """Return the incident as a row of the duty centre's list."""

@@ -15,6 +15,8 @@ from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.incidents.order_water import follow_outage
+from services.notify.incidents.store.incidents import with_order
 from services.notify.public_notices import areas, store
 from services.notify.public_notices.model import PublicNotice, ShutOff
 from services.notify.public_notices.rules import PLANNED, RULES
@@ -44,8 +46,10 @@ def follow_order(work: Work, event: OrderEvent) -> None:
             )
             work.session.add(order)
         if event.revision > order.revision:
-            order.revision = event.revision
+            order.revision, was_off = event.revision, order.phase == "off"
             _apply(work, order, outage, areas.street_of(event.place) or event.order.number)
+            if was_off != (outage.phase == "off"):
+                follow_outage(work, outage, event.order)
 
 
 def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
@@ -78,6 +82,7 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
 def _draft(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
     notice_id = order.matter = new_id()
     draft = _new_notice(work, order, notice_id, area)
+    draft.incident = min(with_order(work.session, order.utility, order.order_id), default=None)
     draft.shapes = areas.around(outage.lat, outage.lon, outage.radius_metres)
     _write(work, draft, _first_kind(order), _times(work, order, draft, (None, None)))
     work.session.add(draft)

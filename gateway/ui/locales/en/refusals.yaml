@@ -51,7 +51,7 @@ refusal:
   FirmNotApproved: The firm must be approved before you can submit.
   IntakeFrozen: Submissions are temporarily closed.
   UnknownItem: The item you answered is not open.
-  EmptyAnswer: Attach a file, or say why you cannot.
+  EmptyAnswer: Answer the item, or explain why you cannot.
   AlreadyAnswered: A colleague has already answered this.
   DocumentNotReady: One of the attachments cannot be used.
   NothingToRemove: The file has already been sent or removed.

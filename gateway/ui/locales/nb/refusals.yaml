@@ -51,7 +51,7 @@ refusal:
   FirmNotApproved: Foretaket må være godkjent før dere kan sende inn.
   IntakeFrozen: Innsending er stengt for øyeblikket.
   UnknownItem: Svaret gjelder et punkt som ikke er åpent.
-  EmptyAnswer: Legg ved en fil, eller skriv hvorfor dere ikke kan.
+  EmptyAnswer: Svar på punktet, eller skriv hvorfor dere ikke kan.
   AlreadyAnswered: En kollega har svart på det samme i mellomtiden.
   DocumentNotReady: Et av vedleggene kan ikke brukes.
   NothingToRemove: Filen er allerede sendt eller fjernet.

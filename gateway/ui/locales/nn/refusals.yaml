@@ -51,7 +51,7 @@ refusal:
   FirmNotApproved: Føretaket må vere godkjent før de kan sende inn.
   IntakeFrozen: Innsending er stengd for augneblinken.
   UnknownItem: Svaret gjeld eit punkt som ikkje er ope.
-  EmptyAnswer: Legg ved ei fil, eller skriv kvifor de ikkje kan.
+  EmptyAnswer: Svar på punktet, eller skriv kvifor de ikkje kan.
   AlreadyAnswered: Ein kollega har svara på det same i mellomtida.
   DocumentNotReady: Eitt av vedlegga kan ikkje brukast.
   NothingToRemove: Fila er alt send eller fjerna.

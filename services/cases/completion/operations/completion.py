@@ -327,8 +327,8 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     """Approve the delivered final documentation and end the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
-    InvalidRequest if the last trench inspection failed, a question is unanswered or (with
-    `check_water` or `check_turned_on`) the water is left off, unless confirmed with `sure`.
+    InvalidRequest if the last trench inspection failed, a question is unanswered or one of the
+    request's `check_` options applies, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
@@ -338,6 +338,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     placed = orders.list_of_case(work.session, case.row.id)
     case.ensure_no_question(
         sure=request.sure,
+        somebody_comes=request.check_orders and bool(LockedOrder.list_ending_with(case)),
         not_in_order=needs_reinspection(placed),
         water_off=(request.check_water and Water(placed).lacks_turn_on_order)
         or (request.check_turned_on and Water(placed).is_off),

@@ -150,6 +150,8 @@ class ApproveDocumentation(Judgement, ConfirmsObjections):
     """Also require `sure` while the water is off with no order to turn it on."""
     check_turned_on: bool = False
     """Also require `sure` while the water is off, even if a turn-on is ordered."""
+    check_orders: bool = False
+    """Also require `sure` if the approval would cancel an order."""
 
 
 class OrderCompletionLetter(Command[CaseView]):

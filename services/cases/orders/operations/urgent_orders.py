@@ -10,11 +10,11 @@ from services.cases.contract.order_errors import AnswerMissing, KindNotOffered
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.zone_errors import NoSuchZone
-from services.cases.domain.order_moves import OPEN
 from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.outages import still_off
-from services.cases.orders.pairs import ends
+from services.cases.orders.pairs import open_turn_ons
+from services.cases.orders.turn_ons import place_urgent_turn_on
 from services.cases.store import identity, order_rules, orders, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
@@ -76,7 +76,7 @@ def _add_turn_on(request: RegisterUrgentOrder, shut_off: LockedOrder) -> OrderVi
     placed = orders.list_of_case(work.session, off.case_id)
     if off not in still_off(placed):
         raise ActionNotOpen(action="order_work", status=off.status, reason="status")
-    own = [x for x in placed if x.kind == "turn_on" and x.status in OPEN and ends(x, off, placed)]
+    own = open_turn_ons(off, placed)
     if coming := [each for each in own if each.status != "postponed"]:
         return LockedOrder(case, coming[0]).view()
     if own:
@@ -84,12 +84,7 @@ def _add_turn_on(request: RegisterUrgentOrder, shut_off: LockedOrder) -> OrderVi
         order.row.urgent = True
         order.record("accept", "accepted")
     else:
-        number = order_rules.next_number(order_rules.lock(work.session, off.utility), work.now)
-        order = LockedOrder.place(case, request, number, for_firm=off.firm)
-        on_site = request.details.on_site or off.details.on_site
-        order.row.details = request.details.model_copy(update={"on_site": on_site})
-        case.note("order_work", order.facts())
-        case.update_waiting_on()
+        order = place_urgent_turn_on(case, off, request.details)
     order.emit(
         UrgentOrderRegistered,
         zone_email=order.zone_email,

@@ -78,6 +78,14 @@ class FirmHandledIncident(IncidentEvent):
     description: str
 
 
+class IncidentWaterRestored(IncidentEvent):
+    """A person recorded that the water is on at an incident that has an urgent order."""
+
+    order_id: str
+    by: str
+    at: datetime
+
+
 class SourceResolved(IncidentEvent):
     """A duty officer closed the open incidents reported from the same network as this one."""
 

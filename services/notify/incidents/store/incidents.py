@@ -59,6 +59,13 @@ def parts_of(session: Session, references: Collection[str]) -> dict[str, list[In
     return dict(parts)
 
 
+def with_order(session: Session, utility: str, *order_ids: str) -> Sequence[str]:
+    """Return the references of the incidents whose urgent order is one of these."""
+    is_linked = Incident.facts["order_id"].astext.in_(order_ids)
+    found = select(Incident.reference).where(Incident.utility == utility, is_linked)
+    return session.scalars(found.order_by(Incident.reference)).all()
+
+
 def add(session: Session, incident: Incident) -> bool:
     """Insert an incident; return False if the reference exists.
 

@@ -309,3 +309,16 @@ def test_approving_documentation_while_the_water_is_off_needs_confirmation(
     approve = ApproveDocumentation(case_id=case_id, check_water=True, check_turned_on=has_turn_on)
     assert [error.code for error in driver.refused(approve, CASEWORKER).errors] == ["water_off"]
     assert driver.request(approve.model_copy(update={"sure": True}), CASEWORKER).status == "closed"
+
+
+def test_approving_documentation_asks_before_it_cancels_an_order(driver, approved):
+    case_id = approved.case_id
+    driver.request(ordering(approved), FIRM)
+    for part in driver.look(approved).checklist.owed:
+        driver.request(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
+    driver.request(DeliverCompletion(case_id=case_id, orders="keep"), FIRM)
+    approve = ApproveDocumentation(case_id=case_id, check_orders=True)
+
+    assert [each.code for each in driver.refused(approve, CASEWORKER).errors] == ["somebody_comes"]
+    closed = driver.request(approve.model_copy(update={"sure": True}), CASEWORKER)
+    assert [each.status for each in closed.orders] == ["cancelled"]

@@ -61,7 +61,7 @@ refusal:
   AppealElsewhere: This action is not available for the appeal now.
 field:
   water_off: The water is shut off, and has not been turned back on.
-  somebody_comes: A visit is booked for an order. It will be cancelled.
+  somebody_comes: The firm has ordered work that is not done. Closing the case cancels it. Wait if they still need it.
   not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
   work_not_done: The work is approved but has not been reported as complete. The applicant will not be able to order or submit anything else on this case.
   nobody_decides: You are the only approver, and you cannot approve your own proposal. Ask a colleague to propose the decision.

@@ -61,7 +61,7 @@ refusal:
   AppealElsewhere: Dette kan ikkje gjerast med klaga no.
 field:
   water_off: Vatnet er stengt, og er ikkje sett på att.
-  somebody_comes: Nokon skal kome til eit bestilt oppdrag. Det blir avlyst.
+  somebody_comes: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst når saka blir avslutta. Vent dersom dei framleis treng det.
   not_in_order: Grøfta var ikkje i orden sist vi såg på ho, og ingen ny synfaring er bestilt.
   work_not_done: Arbeidet er godkjent, men ikkje meldt ferdig. Søkjaren kan ikkje bestille eller levere noko meir i saka.
   nobody_decides: Ingen andre enn du kan fatte vedtak, og ingen avgjer sitt eige forslag. La ein kollega foreslå.

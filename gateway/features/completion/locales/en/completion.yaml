@@ -44,7 +44,7 @@ reason:
   orders_off: Arrange the work directly with the utility.
   work_was_done: The work has been done, so the notice must be submitted.
   no_work: This case type does not involve any work. Such notices are closed instead of accepted.
-  water_is_on: The water is on, or someone is due to turn it on.
+  water_is_on: The case is closed or under appeal. Write to us if you need more work.
   documentation_sent: The documentation has been submitted.
   looked_at: We have reviewed this item or are reviewing it now. Upload a new file instead.
   documentation_incomplete: Documentation or conditions are missing.

@@ -44,7 +44,7 @@ reason:
   orders_off: Avtal arbeidet direkte med vannverket.
   work_was_done: Arbeidet er utført, så meldingen må sendes inn.
   no_work: Det følger ikke noe arbeid med denne sakstypen. Slike meldinger avsluttes i stedet for å godtas.
-  water_is_on: Vannet er på, eller noen skal sette det på.
+  water_is_on: Saken er avsluttet eller påklaget. Skriv til oss hvis dere trenger mer arbeid.
   documentation_sent: Dokumentasjonen er sendt.
   looked_at: Vi har sett på delen, eller gjør det nå. Lever heller en ny fil.
   documentation_incomplete: Dokumentasjon eller vilkår mangler.

@@ -44,7 +44,7 @@ reason:
   orders_off: Avtal arbeidet direkte med vassverket.
   work_was_done: Arbeidet er utført, så meldinga må sendast inn.
   no_work: Det følgjer ikkje noko arbeid med denne sakstypen. Slike meldingar blir avslutta i staden for godtekne.
-  water_is_on: Vatnet er på, eller nokon skal setje det på.
+  water_is_on: Saka er avslutta eller påklaga. Skriv til oss dersom de treng meir arbeid.
   documentation_sent: Dokumentasjonen er send.
   looked_at: Vi har sett på delen, eller gjer det no. Lever heller ei ny fil.
   documentation_incomplete: Dokumentasjon eller vilkår manglar.

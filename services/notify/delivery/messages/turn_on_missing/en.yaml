@@ -6,5 +6,5 @@ email:
 
     {utility} has shut off the water at {place} (case {number}).
 
-    It will not be turned back on automatically, and no one has ordered this yet. Place an order in the portal for when you need it back on.
+    It will not be turned back on automatically, and no one has ordered this yet. Place an order in the portal, or call us, for when you need it back on.
   action: Order the water to be turned on

@@ -6,5 +6,5 @@ email:
 
     {utility} har stengt vannet, {place} (sak {number}).
 
-    Vannet settes ikke på av seg selv, og ingen har bestilt det ennå. Bestill i portalen når det skal på igjen.
+    Vannet settes ikke på av seg selv, og ingen har bestilt det ennå. Bestill i portalen eller ring oss når det skal på igjen.
   action: Bestill å sette på vannet

@@ -6,5 +6,5 @@ email:
 
     {utility} har stengt vatnet, {place} (sak {number}).
 
-    Vatnet blir ikkje sett på av seg sjølv, og ingen har bestilt det enno. Bestill i portalen når det skal på att.
+    Vatnet blir ikkje sett på av seg sjølv, og ingen har bestilt det enno. Bestill i portalen eller ring oss når det skal på att.
   action: Bestill å setje på vatnet

@@ -75,7 +75,7 @@ async def test_property_and_multiple_choice_items_use_their_own_fields(
 async def test_empty_answer_links_to_the_first_item(client: AsyncClient, asked: Bus) -> None:
     empty = await client.post("/saker/case-1/svar", data={}, headers=by_cookie("kari"))
     assert (empty.status_code, asked.of(SupplementCase)) == (422, [])
-    assert "Legg ved en fil, eller skriv hvorfor dere ikke kan." in empty.text
+    assert "Svar på punktet, eller skriv hvorfor dere ikke kan." in empty.text
     assert 'href="#f-answers-i1-text"' in empty.text
 
 

@@ -68,6 +68,7 @@ severity:
   '2': HIGH
   '3': MEDIUM
   '4': LOW
+shut_off_undone: The shut-off {order} was not done after all
 severity_changed: Severity changed from {before} to {now}
 hazard:
   ice: ice on the road

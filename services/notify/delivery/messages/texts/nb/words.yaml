@@ -68,6 +68,7 @@ severity:
   '2': HØY
   '3': MIDDELS
   '4': LAV
+shut_off_undone: Stengingen {order} var ikke utført likevel
 severity_changed: Alvorlighet endret fra {before} til {now}
 hazard:
   ice: is på veien

@@ -68,6 +68,7 @@ severity:
   '2': HØG
   '3': MIDDELS
   '4': LÅG
+shut_off_undone: Stenginga {order} var ikkje utført likevel
 severity_changed: Alvoret er endra frå {before} til {now}
 hazard:
   ice: is på vegen

@@ -1,0 +1,129 @@
+"""An incident and its urgent order agree on whether the water is off."""
+
+from datetime import timedelta
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.orders import CompleteOrder, ListOrders, ReopenOrder
+from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
+from services.chassis import clock
+from services.notify.contract.operations.closing import ResolveIncident
+from services.notify.contract.operations.handling import RecordStep
+from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.operations.public_notices import GetOrderNotice
+from services.notify.contract.operations.water_left_off import ListWaterLeftOff, RecordWaterOn
+from tests.storage.lives.test_water_left_off import publish, reported
+
+
+class Leak:
+    """An incident with an urgent shut-off, whose notice is published."""
+
+    def __init__(self, life, *, is_done=True):
+        self.life, self.reference = life, reported(life)
+        self.off = self.order("shut_off", incident=self.reference)
+        if is_done:
+            self.call(CompleteOrder(order_id=self.off))
+        publish(life, self.notice)
+
+    def call(self, request):
+        self.life.town.portal.set_clock(clock.now() + timedelta(seconds=5))
+        return self.life.call("staff", request)
+
+    def do(self, command, **given):
+        return self.call(command(reference=self.reference, **given))
+
+    def order(self, kind, **given):
+        given |= {"place": "Kaien 2", "details": {"description": "Brudd", "on_site": "Ola"}}
+        request = RegisterUrgentOrder(orgnr=self.life.case.firm.orgnr, kind=kind, **given)
+        return self.call(request).order_id
+
+    def turn_on(self):
+        return self.call(CompleteOrder(order_id=self.order("turn_on", shut_off_id=self.off)))
+
+    @property
+    def notice(self):
+        return self.call(GetOrderNotice(order_id=self.off)).items[0]
+
+    @property
+    def listed(self):
+        """The lengths of the duty centre's and the zone's lists of water left off."""
+        return [len(self.call(x).items) for x in (ListWaterLeftOff(), ListOrders(water_off=True))]
+
+
+@pytest.fixture
+def leak(life):
+    return Leak(life)
+
+
+def test_closing_asks_about_water_that_the_order_has_shut_off(leak):
+    assert leak.do(GetIncident).state == "water_off"
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        leak.do(ResolveIncident, note="Ferdig", check_water=True)
+
+
+@pytest.mark.parametrize("is_ordered", [False, True])
+@pytest.mark.parametrize("way", ["step", "closing", "list", "order"])
+def test_water_that_is_turned_on_in_one_place_is_on_in_all(leak, way, is_ordered):
+    if is_ordered:
+        leak.order("turn_on", shut_off_id=leak.off)
+    if way == "step":
+        leak.do(RecordStep, step="turn_on")
+    leak.do(ResolveIncident, note="Ferdig", water="on" if way == "closing" else "stays_off")
+    if way == "list":
+        leak.do(RecordWaterOn)
+    elif way == "order":
+        leak.turn_on()
+
+    assert (leak.notice.kind, leak.listed) == ("water_back", [0, 0])
+    assert leak.life.town.portal.sql("cases", "SELECT status FROM work_order") == [("done",)] * 2
+    assert [each.kind for each in leak.do(GetIncident).log].count("turn_on") == 1
+
+
+def test_undoing_the_turn_on_lists_the_closed_incident_again(leak):
+    on = leak.turn_on()
+    leak.do(ResolveIncident, note="Ferdig")
+    leak.call(ReopenOrder(order_id=on.order_id))
+
+    assert [each.outdated_notice for each in leak.call(ListWaterLeftOff()).items] == [None]
+
+
+@pytest.mark.parametrize("is_logged", [False, True])
+def test_undoing_the_shut_off_retains_only_the_officers_own_step(life, is_logged):
+    leak = Leak(life, is_done=False)
+    if is_logged:
+        leak.do(RecordStep, step="shut_off")
+    leak.call(CompleteOrder(order_id=leak.off))
+    assert leak.do(GetIncident).is_water_off
+    leak.call(ReopenOrder(order_id=leak.off))
+
+    assert leak.do(GetIncident).is_water_off == is_logged
+
+
+def test_the_notice_of_an_order_that_was_never_marked_done_keeps_the_incident_listed(life):
+    leak = Leak(life, is_done=False)
+    leak.do(ResolveIncident, note="Ferdig", water="on")
+
+    [listed] = leak.call(ListWaterLeftOff()).items
+    assert listed.outdated_notice == leak.notice.notice_id
+
+
+def test_a_merged_incident_has_water_when_both_its_shut_offs_have_ended(leak):
+    other = Leak(leak.life)
+    other.do(JoinIncidents, into=leak.reference)
+    leak.turn_on()
+    assert leak.do(GetIncident).is_water_off
+    other.turn_on()
+    assert not leak.do(GetIncident).is_water_off
+
+
+def test_an_order_leaves_with_its_report_when_that_is_split_off(leak):
+    other = reported(leak.life)
+    leak.do(JoinIncidents, into=other)
+    leak.do(PartIncident)
+    for step in ("shut_off", "turn_on"):
+        leak.call(RecordStep(reference=other, step=step))
+
+    assert leak.notice.kind == "acute_closure"
+    assert not leak.call(GetIncident(reference=other)).facts.order_id

@@ -165,7 +165,7 @@ def _ending(form: PostedForm) -> dict[str, Any]:
 
 
 def _closing(form: PostedForm) -> dict[str, Any]:
-    return {**_ending(form), "accepts": form.text("by_mistake") != "yes"}
+    return {**_ending(form), "accepts": form.text("by_mistake") != "yes", "check_document": True}
 
 
 def _final_approval(form: PostedForm) -> dict[str, Any]:

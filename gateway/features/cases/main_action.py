@@ -60,6 +60,8 @@ def main_action(case: CaseView, actor: Actor) -> MainAction | None:
         enabled.discard(TAKE.name)  # taking over a colleague's case is never suggested
     if case.case_class != "notice" or case.decision or case.order_kinds:
         enabled.discard(TAKE_NOTE.name)  # closing accepts only a notice that no work follows
+    if case.awaits_document and not case.proposal:
+        enabled -= {TAKE_NOTE.name, PROPOSE.name}
     if case.proposal:
         enabled -= {ACCEPT.name, TAKE_NOTE.name}  # a returned proposal is revised
     is_prepared = case.appeal and case.appeal.prepared_at

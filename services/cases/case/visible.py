@@ -12,6 +12,7 @@ from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
 )
+from services.cases.case.ordered_document import awaits_document
 from services.cases.case.own_reference import (
     may_be_foreign,
     without_corrected_reference,
@@ -176,6 +177,7 @@ class VisibleCase(GuardedCase):
             intake_rules=None if self.by_firm else row.intake_rules,
             accepted_by_rule=row.accepted_by_rule,
             closes_on_acceptance=row.status in BEING_HANDLED and done_report.find(self) is not None,
+            awaits_document=awaits_document(self),
             opinions=self._opinions() if related.opinions else [],
             decision=row.decision,
             earlier_decisions=row.earlier_decisions,

@@ -75,6 +75,11 @@ class CaseTypeDefinition(Message):
         """Whether only the utility starts such a case."""
         return self.lifecycle in EX_OFFICIO
 
+    @property
+    def asks_for_document(self) -> bool:
+        """Whether the utility answers such a case with a document, such as a map."""
+        return self.lifecycle == "notice" and self.topic == "plan" and self.work is None
+
     def fields(self) -> Iterator[FieldView]:
         """Yield every field in form order."""
         for step in self.steps:

@@ -124,6 +124,12 @@ def is_published(session: Session, document_id: str) -> bool:
     return bool(session.scalar(published))
 
 
+def has_published(session: Session, case_id: str) -> bool:
+    """Return whether the utility has added a document that the firm can open."""
+    own = select(CaseDocument).filter_by(case_id=case_id, published=True, shielded=False)
+    return bool(session.scalar(select(own.exists())))
+
+
 def find(session: Session, case_id: str, ids: Collection[str]) -> dict[str, CaseDocument]:
     """Return the documents among `ids` that belong to the case, by id."""
     if not ids:

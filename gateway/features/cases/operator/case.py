@@ -188,7 +188,13 @@ def next_step(case: CaseView, actor: Actor) -> str:
         return "work.mend_staff"
     if case.waiting_on == "utility" and case.status in TO_BE_BUILT and not case.question:
         return "work.look_again_staff"
+    return _handling_step(case, actor)
+
+
+def _handling_step(case: CaseView, actor: Actor) -> str:
     main = main_action(case, actor)
+    if case.awaits_document and case.status in ("received", "in_progress") and not case.proposal:
+        return "workbench.add_document"
     if case.status == "received" and main in (ACCEPT, TAKE_NOTE):
         return "workbench.accept_or_take"
     return f"next.yours.{main.name}" if main else f"next.operator.{case.status}"

@@ -31,6 +31,8 @@ class CloseCase(Judgement, ConfirmsObjections):
     """
     accepts: bool = True
     """Whether closing accepts a notice that no work follows. False for one sent by mistake."""
+    check_document: bool = False
+    """Also require `sure` to accept a notice while its `awaits_document` is true."""
 
 
 class AcceptNotice(Judgement, ConfirmsObjections):

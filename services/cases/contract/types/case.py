@@ -174,6 +174,8 @@ class CaseView(CaseRow):
     """The rule by which the notice was accepted automatically."""
     closes_on_acceptance: bool = False
     """Whether the case is a notice that awaits acceptance and reports its work as done."""
+    awaits_document: bool = False
+    """Whether the case asks for a document, such as a map, that the utility has not yet added."""
     meter_warnings: list[AnswerWarning] = []
     """Meter numbers that conflict with an earlier case or each other; visible to staff only."""
     meter_work: MeterWork | None = None

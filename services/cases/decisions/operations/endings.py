@@ -9,6 +9,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
     ensure_confirmed,
 )
+from services.cases.case.ordered_document import awaits_document
 from services.cases.contract.errors import BadExtension
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
 from services.cases.contract.events.waiting import CaseExtended, WorkStarted
@@ -51,7 +52,7 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     ensure_confirmed(case, request.confirmed_objections)
     if request.confirmed_objections is not None:
         ensure_survey_explained(case, request.reason)
-    if not request.sure and (left := _left_open(case)):
+    if not request.sure and (left := _left_open(case, request)):
         raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
     if case.row.status == "received":
         take_if_unassigned(case)
@@ -74,7 +75,7 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     return case.view()
 
 
-def _left_open(case: LockedCase) -> list[str]:
+def _left_open(case: LockedCase, request: CloseCase) -> list[str]:
     """Return a warning code for each thing still outstanding on the case, such as shut-off water or
     a pending order.
     """
@@ -85,6 +86,7 @@ def _left_open(case: LockedCase) -> list[str]:
         "somebody_comes": coming,
         "not_in_order": needs_reinspection(placed),
         "work_not_done": case.row.status in APPROVED and case.work_terms is not None,
+        "document_not_sent": request.check_document and request.accepts and awaits_document(case),
         "question_open": case.has_open_question,
     }
     return [code for code, is_open in matters.items() if is_open]

@@ -30,6 +30,7 @@ workbench:
   noted_for_firm: "The notice has been accepted. Check that you have the permits you need before you start."
   noted_order_first: "The notice has been accepted. Before you start, order: {work}."
   edit_decision: "Edit the decision first"
+  add_document: "The applicant asks for a document. Choose “Add a document”, and add it as outgoing. Then you can close the case."
   accept_or_take: "If everything is in order, accept the notice. Otherwise, take the case and ask for more information."
   more_actions: More actions
   manage: Assignment, firms and access

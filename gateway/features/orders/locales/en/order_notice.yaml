@@ -11,6 +11,7 @@ order_notice:
   review: This draft was made from an order. Check the area and the time. Once published, the notice follows the order automatically.
   follows: The notice is updated when the order is moved, cancelled or carried out.
   order: View the order
+  move_tells_firms: "The shut-off is published, so a new time is published at once. The firm and the others who got the notice are told."
   move_tells:
     one: "The shut-off is published, so a new time is published at once. The firm, one subscriber in the area and the others who got the notice are told."
     other: "The shut-off is published, so a new time is published at once. The firm, {count} subscribers in the area and the others who got the notice are told."

@@ -11,6 +11,7 @@ order_notice:
   review: Utkastet er laget fra en bestilling. Kontroller området og tiden. Etter publisering følger meldingen bestillingen av seg selv.
   follows: Meldingen oppdateres når bestillingen flyttes, avlyses eller utføres.
   order: Se bestillingen
+  move_tells_firms: "Stengingen er publisert, så en ny tid publiseres med en gang. Foretaket og de andre som fikk driftsmeldingen, får beskjed."
   move_tells:
     one: "Stengingen er publisert, så en ny tid publiseres med en gang. Foretaket, én abonnent i området og de andre som fikk driftsmeldingen, får beskjed."
     other: "Stengingen er publisert, så en ny tid publiseres med en gang. Foretaket, {count} abonnenter i området og de andre som fikk driftsmeldingen, får beskjed."

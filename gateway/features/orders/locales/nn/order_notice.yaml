@@ -11,6 +11,7 @@ order_notice:
   review: Utkastet er laga frå ei bestilling. Kontroller området og tida. Etter publisering følgjer meldinga bestillinga av seg sjølv.
   follows: Meldinga blir oppdatert når bestillinga blir flytta, avlyst eller utført.
   order: Sjå bestillinga
+  move_tells_firms: "Stenginga er publisert, så ei ny tid blir publisert med ein gong. Føretaket og dei andre som fekk driftsmeldinga, får beskjed."
   move_tells:
     one: "Stenginga er publisert, så ei ny tid blir publisert med ein gong. Føretaket, éin abonnent i området og dei andre som fekk driftsmeldinga, får beskjed."
     other: "Stenginga er publisert, så ei ny tid blir publisert med ein gong. Føretaket, {count} abonnentar i området og dei andre som fekk driftsmeldinga, får beskjed."

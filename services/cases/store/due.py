@@ -17,6 +17,7 @@ from services.cases.domain.deadlines import (
     lapse_warnings,
 )
 from services.cases.domain.lifecycle import statuses_waiting_on
+from services.cases.domain.order_moves import ABANDONED
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
 from services.cases.model.case_indexes import OWING
@@ -43,11 +44,16 @@ def lock_interim_answers(session: Session, at: datetime) -> Sequence[Case]:
 
 
 def lock_lapsing(session: Session, at: datetime) -> Sequence[Case]:
-    """Lock the unused approvals that are due to lapse or to get their next lapse warning."""
+    """Lock the unused approvals that are due to lapse or to get their next lapse warning.
+
+    An order counts as use, unless it is rejected or cancelled.
+    """
     horizon = at + timedelta(days=100)
+    has_order = exists().where(WorkOrder.case_id == Case.id, WorkOrder.status.not_in(ABANDONED))
     approvals = session.scalars(
         select(Case)
         .where(Case.lapses_at <= horizon, Case.status.in_(APPROVED), ~has_time_request(at))
+        .where(~has_order)
         .order_by(Case.lapses_at)
         .with_for_update(skip_locked=True)
     )

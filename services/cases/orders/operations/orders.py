@@ -114,7 +114,6 @@ def _place(case: LockedCase, request: PlaceOrder) -> LockedOrder:
         order.row.earliest = book.earliest
         order.ensure_water_in_order()
     case.apply("order_work", facts=order.facts())
-    case.row.lapses_at = None
     case.update_waiting_on()
     details = request.details
     order.emit(

@@ -20,6 +20,7 @@ from services.cases.contract.operations.firm_requests import (
     RequestMoreTime,
     WithdrawFirmRequest,
 )
+from services.cases.contract.operations.orders import CancelOrder
 from services.cases.contract.operations.queue import GetQueueCounts
 from services.cases.contract.operations.sent_letters import WithdrawLetter
 from services.cases.contract.types.case import CaseView
@@ -27,6 +28,7 @@ from services.cases.contract.types.deficiencies import MissingItem
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day, start_of_day
 from tests.storage.cases.driver import Driver, reasons
+from tests.storage.cases.ordering import ordering
 from tests.storage.cases.people import CASEWORKER, FIRM, OTHER_STAFF, READER, STRANGER
 
 DUE, WANTED = date(2026, 9, 21), date(2026, 11, 2)
@@ -148,6 +150,24 @@ def test_permit_does_not_lapse_while_a_request_waits(driver: Driver, approved: C
     assert len(driver.published("lapse_warned")) == 2
     go_to(driver, date(2030, 5, 3))
     assert driver.look(approved).status == "lapsed"
+
+
+def test_an_order_does_not_end_a_request(driver: Driver, approved: CaseView) -> None:
+    request_time(driver, approved, LATER_START)
+    driver.request(ordering(approved), FIRM)
+
+    assert len(driver.request(ListTimeRequests(), CASEWORKER).items) == 1
+
+
+@pytest.mark.parametrize(("is_cancelled", "status"), [(False, "approved"), (True, "lapsed")])
+def test_an_order_stops_the_lapse_unless_it_is_cancelled(driver, approved, is_cancelled, status):
+    order = driver.request(ordering(approved), FIRM)
+    if is_cancelled:
+        driver.request(CancelOrder(order_id=order.order_id), FIRM)
+    go_to(driver, date(2029, 8, 25))
+    go_to(driver, date(2029, 10, 1))
+
+    assert driver.look(approved).status == status
 
 
 def test_started_work_needs_no_more_time(driver: Driver, approved: CaseView) -> None:

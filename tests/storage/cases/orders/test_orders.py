@@ -70,7 +70,7 @@ def test_order_advances_the_case_and_ends_with_the_crews_visit(
     assert order.window is not None
     assert (order.window.day, order.window.from_) == (THURSDAY, time(8)), "the first that is free"
     case = driver.look(approved)
-    assert (case.status, case.lapses_at) == ("approved", None), "used, though not yet begun"
+    assert (case.status, case.lapses_at) == ("approved", approved.lapses_at)
     assert [each.number for each in case.orders] == [order.number]
     assert driver.published("order_placed")[0]["zone_email"] == "sentrum@vann.example"
     driver.request(AcceptOrder(order_id=order.order_id), ZONE)

@@ -143,6 +143,9 @@ def read_site(path: Path) -> dict[str, str]:
         missing.append("LIFELINE_PHONES")
     if missing:
         raise CannotStart(f"{path} lacks {', '.join(missing)}.")
+    if site["MAIL_CA"] and "-----END" not in site["MAIL_CA"]:
+        form = "the certificate itself, on one line with \\n for line breaks"
+        raise CannotStart(f"MAIL_CA in {path} must be {form}.")
     known = {*SITE_SETTINGS, "UTILITY_HOSTS", *filter(is_tracing_setting, site)}
     unknown = sorted(set(site) - known)
     if unknown:

@@ -27,6 +27,7 @@ _EXPECTED = ("objects", "????-??-??T??????", "lost+found", "[.@#]*")
 """What an unused destination may hold: an interrupted copy, and a disk's or NAS's own folders."""
 NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
 CHECK_FAILED = "The newest backup failed its check. Take a new one, and check that."
+_NAME_PARENT = " --from names the folder that holds the dated backups and `objects`."
 _NOT_COPIED = "The backups could not be copied to"
 
 
@@ -49,6 +50,7 @@ def backup(site: SiteFolder, *arguments: str) -> None:
             advice = "Mount its disk, or run `site up` to create it."
             raise CannotStart(f"The backup folder {site.backups} is missing. {advice}")
         run_tool(site)
+        site.remember(last_backup="".join(site.backup_names[-1:]))
         if destination := site.facts.get("copy_to"):
             failure = f"{_NOT_COPIED} {destination}."
             _copy_again(site, destination)
@@ -63,7 +65,7 @@ def check(site: SiteFolder, name: str) -> None:
     try:
         run_tool(site, "check", *name.split())
     except subprocess.CalledProcessError:
-        if name in ("", *site.backup_names[-1:]):
+        if any(name in ("", newest) for newest in site.backup_names[-1:]):
             site.backup_failure.write_text(CHECK_FAILED)
         raise
 
@@ -136,12 +138,21 @@ def adopt(site: SiteFolder, saved: Path) -> None:
         raise CannotStart(f"{site.root} holds another site. Use an empty folder.")
 
 
-def restore(site: SiteFolder, name: str, source: str | None, *, is_sure: bool) -> None:
+def restore(
+    site: SiteFolder, name: str, source: str | None, *, is_sure: bool, new_keys: bool
+) -> None:
     """Replace the site's data by a backup, the newest by default, and start the site."""
     available = _names_at(source := _folder(source)) if source else site.backup_names
     if not (chosen := [each for each in available if name in ("", each)]):
-        others = f" It has: {', '.join(available)}." if available else ""
+        others = f" It has: {', '.join(available)}." if available else _NAME_PARENT
         raise CannotStart(f"{source or site.backups} has no backup {name}".strip() + f".{others}")
+    is_older = Backup(Path(chosen[-1])).taken_at.timestamp() < site.facts.get("created", 0)
+    if source and is_older and not new_keys:
+        raise CannotStart(
+            f"The backup is older than {site.root}, so it belongs to a site with other keys. "
+            "Move this folder away, and name your copy of the old one with --site-copy. "
+            "If that is lost, add --new-keys; authenticator apps then stop working."
+        )
     if not (is_sure or site.facts.get("awaits_restore")):
         _confirm(chosen[-1])
     site.remember(set_up=None)  # the site folder may have been copied before the first start
@@ -161,6 +172,7 @@ def restore(site: SiteFolder, name: str, source: str | None, *, is_sure: bool) -
     except subprocess.CalledProcessError:
         echo("The portal is stopped. Restore another backup, or run `site up --force`.")
         raise
+    site.remember(last_backup="")
     starting.up(site, force=True)
     echo(f"Restored {chosen[-1]} and started the portal.")
     if not site.facts.get("copy_to"):

@@ -7,6 +7,7 @@ import os
 import re
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 from deploy.images.trial import USER
@@ -51,12 +52,13 @@ def arguments() -> argparse.ArgumentParser:
     add = command("copy-backups", help="copy every backup off the host").add_argument
     add("destination", help="a folder, or USER@HOST:FOLDER")
     add = command("check-backup", help="check that a backup can be restored").add_argument
-    add("name", nargs="?", default="", help="default: the newest")
+    add("name", nargs="?", default="", type=_name, help="default: the newest")
     restore = command("restore", help="restore a backup, on this host or a new one")
     add = restore.add_argument
-    add("name", nargs="?", default="", help="default: the newest")
+    add("name", nargs="?", default="", type=_name, help="default: the newest")
     add("--from", dest="source", help="a copy of the backups: a folder, or USER@HOST:FOLDER")
     add("--site-copy", type=Path, help="on a new host, your copy of the site folder")
+    add("--new-keys", action="store_true", help="restore without the lost site's folder")
     add("--yes", action="store_true", help="do not ask before replacing the data")
     for add in (init.add_argument, restore.add_argument):
         add("--backups", type=Path, help=f"backup folder (default: {DEFAULT_BACKUPS})")
@@ -69,6 +71,10 @@ def arguments() -> argparse.ArgumentParser:
     for name, (purpose, _) in WRAPPED.items():
         command(name, help=purpose, add_help=False)
     return parser
+
+
+def _name(text: str) -> str:
+    return Path(text).name
 
 
 def _sender(text: str) -> str:
@@ -100,7 +106,7 @@ def _create(site: SiteFolder, chosen: argparse.Namespace) -> None:
         raise CannotStart(f"{', '.join(broken)} must be on one line.")
     options = {"size": chosen.size or "small", "sms_sender": chosen.sms_sender or ""}
     site.create(ask(vars(chosen)) | options, more)
-    site.remember(release=version())
+    site.remember(release=version(), created=int(time.time()))
     try:
         site.generate()
     except CannotStart as error:
@@ -120,6 +126,8 @@ def _remember_places(site: SiteFolder, chosen: argparse.Namespace) -> None:
 
 def export(site: SiteFolder, target: Path, utility: str | None) -> None:
     """Write the journal for an archive, and then everything else. See docs/leaving.md."""
+    if ":" in str(target.resolve()):
+        raise CannotStart(f"Docker cannot use {target}. Name a local folder without a colon.")
     if target.exists() and any(target.iterdir()):
         raise CannotStart(f"{target} is not empty. Name a new folder, or empty this one.")
     target.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
@@ -151,7 +159,9 @@ def run(site: SiteFolder, chosen: argparse.Namespace, rest: list[str]) -> int:
         case "restore":
             _remember_places(site, chosen)
             with site.locked():
-                backups.restore(site, chosen.name, chosen.source, is_sure=chosen.yes)
+                backups.restore(
+                    site, chosen.name, chosen.source, is_sure=chosen.yes, new_keys=chosen.new_keys
+                )
         case "export":
             export(site, chosen.target, chosen.utility)
         case "watch":

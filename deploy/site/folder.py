@@ -8,6 +8,7 @@ import os
 import re
 import secrets
 import shlex
+import shutil
 import unicodedata
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -41,8 +42,15 @@ class SiteFolder:
 
     @property
     def settings(self) -> dict[str, str]:
-        """The contents of `site.env`. Raises CannotStart."""
-        return read_site(self.file)
+        """The settings that were last applied, so that a bad edit stops no backup or alarm.
+
+        Raises CannotStart if none are stored and `site.env` is invalid.
+        """
+        return read_site(self._applied if self._applied.exists() else self.file)
+
+    @property
+    def _applied(self) -> Path:
+        return self.root / "site.env.applied"
 
     @property
     def facts(self) -> dict[str, Any]:
@@ -101,6 +109,7 @@ class SiteFolder:
     def generate(self) -> None:
         """Write the containers' settings. Existing secrets are reused."""
         write(self.file, DataFolder(self.root))
+        Path(shutil.copy(self.file, f"{self._applied}.new")).replace(self._applied)
 
     def schedule(self) -> None:
         """Create the backup folder, and the cron jobs that the site lacks. Needs root."""

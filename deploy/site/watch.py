@@ -15,7 +15,7 @@ from pathlib import Path
 from deploy.backup.folder import Backup
 from deploy.images.alarm_mail import IMPLICIT_TLS_PORT, alarm_account
 from deploy.images.site_files import compose_services
-from deploy.images.site_settings import GATEWAY_PORT, METRICS_PORT
+from deploy.images.site_settings import GATEWAY_PORT, METRICS_PORT, read_site
 from deploy.images.site_size import is_small, left_out
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
@@ -50,7 +50,7 @@ def watch(site: SiteFolder, *, test_mail: bool) -> int:
     if not site.facts.get("started") or site.is_locked:
         echo("Nothing was checked: the site has not been started, or is starting now.")
         return 0
-    problems = dict([*_backups(site), *_disks(site), *_processes(site)])
+    problems = dict([*_settings(site), *_backups(site), *_disks(site), *_processes(site)])
     newest = "".join(site.backup_names[-1:]) or "none yet"
     report = "\n".join(problems.values()) or f"No problems. The newest backup: {newest}."
     echo(report if site.facts.get("copy_to") else f"{report}\n{NO_COPY}")
@@ -63,12 +63,22 @@ def watch(site: SiteFolder, *, test_mail: bool) -> int:
     return 1 if problems else 0
 
 
+def _settings(site: SiteFolder) -> Iterator[Problem]:
+    try:
+        read_site(site.file)
+    except CannotStart as error:
+        yield "settings", f"{error} The earlier settings apply. Correct it, and run `site up`."
+
+
 def _backups(site: SiteFolder) -> Iterator[Problem]:
     taken = [Backup(Path(name)).taken_at.timestamp() for name in site.backup_names]
     advice = "Run `./entreprenorportalen site backup` to see why."
     if site.backup_failure.exists():
         failure = site.backup_failure.read_text()
         yield "backup", failure if failure == CHECK_FAILED else f"{failure} {advice}"
+    elif site.facts.get("last_backup", "") > "".join(site.backup_names[-1:]):
+        problem = f"The backup {site.facts['last_backup']} is gone from {site.backups}."
+        yield "backup", f"{problem} Mount its disk, or run `site backup`."
     elif time.time() - max(taken, default=site.facts["started"]) > MAX_BACKUP_AGE:
         yield "backup", f"No backup has been taken for more than a day. {advice}"
     if taken and (missing := Backup(site.backups / site.backup_names[-1]).missing):
@@ -78,7 +88,8 @@ def _backups(site: SiteFolder) -> Iterator[Problem]:
 
 def _disks(site: SiteFolder) -> Iterator[Problem]:
     volumes = (docker_output(site, "info", "--format={{.DockerRootDir}}") or "").strip()
-    places = [each for each in (site.root, site.backups, Path(volumes or "/")) if each.exists()]
+    named = (site.root, site.backups, volumes or "/", site.facts.get("copy_to") or site.root)
+    places = [each for each in map(Path, named) if each.exists()]
     for place in {each.stat().st_dev: each for each in places}.values():
         _, used, free = shutil.disk_usage(place)
         if used > MAX_DISK_USE * (used + free):

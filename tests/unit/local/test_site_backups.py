@@ -14,6 +14,7 @@ from aiosmtpd.controller import Controller
 
 from deploy.local.failure import CannotStart
 from deploy.site import backups, commands
+from deploy.site.folder import SiteFolder
 from services.chassis.objects.folder import SUFFIX
 from tests.support.ports import free_port
 from tests.unit.local.test_site_command import FLAGS, calls, init, machine
@@ -122,6 +123,7 @@ def test_a_copy_on_the_same_disk_is_refused(destination):
 def restore():
     """The command for a new host, after the old one was lost before its first start."""
     init(*FLAGS)
+    SiteFolder(Path("site")).remember(created=0)
     Path("site").rename("usb")
     Path("cron").unlink()
     return ["restore", "--from=nas", "--site-copy=usb"]
@@ -193,6 +195,7 @@ def test_a_problem_is_mailed_once_and_so_is_its_end(mails, monkeypatch, problem)
             broken.setenv("FAILS", "backup")
             commands.main(["backup"])
         elif problem == "its check":
+            saved(1)
             broken.setenv("FAILS", "backup")
             commands.main(["check-backup"])
         elif problem == "GB free":
@@ -252,3 +255,30 @@ def test_a_file_that_the_store_has_lost_raises_an_alarm(monkeypatch):
     commands.main(["watch"])
 
     assert "StoredFileFaulty" in mails[0][1]
+
+
+@pytest.mark.parametrize("line", ["SMTP_PASSWROD=x", "MAIL_CA=/etc/ca.pem"])
+def test_a_bad_edit_of_the_settings_is_mailed_and_stops_no_backup(mails, line):
+    with Path("site/site.env").open("a") as file:
+        file.write(line)
+
+    assert (commands.main(["backup"]), commands.main(["watch"])) == (0, 1)
+    assert line.partition("=")[0] in mails[0].replace("=\r\n", "")
+
+
+def test_a_backup_that_has_disappeared_is_an_alarm(mails):
+    name = saved(0)
+    commands.main(["backup"])
+    lose(name, 0)
+
+    assert commands.main(["watch"]) == 1
+    assert "is gone" in mails[0]
+
+
+def test_a_new_site_folder_takes_an_old_sites_backup_only_on_request():
+    init(*FLAGS)
+    restore = ["restore", f"nas/{saved(1, 'nas')}/", "--from=nas", "--yes"]
+    with pytest.raises(CannotStart, match="other keys"):
+        commands.main(restore)
+
+    assert commands.main([*restore, "--new-keys"]) == 0

@@ -126,7 +126,7 @@ class CasesService:
     on_utility_configured = listen(identity.on_utility_configured)
     on_disposal_ordered = listen(disposal.on_disposal_ordered)
     on_practice_erased = listen(identity.on_practice_erased)
-    on_incident_water_restored = listen(incident_water.on_incident_water_restored)
+    on_incident_water_changed = listen(incident_water.on_incident_water_changed)
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)
 

@@ -1,4 +1,4 @@
-"""End an urgent shut-off when its incident records that the water is on."""
+"""Complete an urgent shut-off, and its turn-on, when its incident records those steps."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.orders import OrderProgressed
+from services.cases.domain.order_moves import OPEN
 from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.outages import still_off
@@ -13,11 +14,11 @@ from services.cases.orders.pairs import open_turn_ons
 from services.cases.orders.turn_ons import place_urgent_turn_on
 from services.cases.store import cases, orders
 from services.chassis.db.work import Work
-from services.notify.contract.events.incidents import IncidentWaterRestored
+from services.notify.contract.events.incidents import IncidentWaterChanged
 
 
-def on_incident_water_restored(event: IncidentWaterRestored, work: Work) -> None:
-    """Complete the turn-on, adding one if needed, unless the water was shut off after the event."""
+def on_incident_water_changed(event: IncidentWaterChanged, work: Work) -> None:
+    """Mark the orders as done by the person who recorded the step."""
     work = replace(work, actor=work.actor.model_copy(update={"name": event.by}))
     linked = work.session.get(WorkOrder, event.order_id)
     if linked is None:
@@ -26,12 +27,28 @@ def on_incident_water_restored(event: IncidentWaterRestored, work: Work) -> None
     if row is None:
         return
     work.session.refresh(linked)  # it may have changed while waiting for the case lock
-    case, placed = LockedCase(work, row), orders.list_of_case(work.session, row.id)
+    case = LockedCase(work, row)
+    done = []
+    if linked.kind == "shut_off" and linked.status in OPEN:
+        done.append(_complete(LockedOrder(case, linked)))
+    if event.is_on and (turn_on := _turn_on_for(case, linked)):
+        done.append(_complete(turn_on))
+    for order in done:  # after both changes, because each event reports the whole outage
+        order.emit(OrderProgressed, turn_on_missing=order.water.lacks_turn_on_order)
+
+
+def _complete(order: LockedOrder) -> LockedOrder:
+    order.record(action="complete", status="done")
+    return order
+
+
+def _turn_on_for(case: LockedCase, linked: WorkOrder) -> LockedOrder | None:
+    """Return the turn-on that ends the order's outage, adding one if needed."""
+    placed = orders.list_of_case(case.work.session, case.row.id)
     for off in still_off(placed):
         own = open_turn_ons(off, placed)
-        if linked in (off, *own) and off.changed_at <= event.at:
-            found = linked if linked in own else next(iter(own), None)
-            on = LockedOrder(case, found) if found else place_urgent_turn_on(case, off)
-            on.record("complete", "done")
-            on.emit(OrderProgressed)
-            return
+        if linked in own:
+            return LockedOrder(case, linked)
+        if linked is off:
+            return LockedOrder(case, own[0]) if own else place_urgent_turn_on(case, off)
+    return None

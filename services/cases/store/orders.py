@@ -147,7 +147,7 @@ def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
         )
         .exists()
     )
-    done_since = and_(on.status == "done", _changed_at(on) > _changed_at(WorkOrder))
+    done_since = and_(on.status == "done", _changed_at(on) >= _changed_at(WorkOrder))
     turned_on = select(on.id).where(
         on.case_id == WorkOrder.case_id,
         on.kind == "turn_on",

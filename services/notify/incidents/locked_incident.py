@@ -11,7 +11,7 @@ from services.notify.contract.errors import IncidentMovedOn, IncidentNotFound
 from services.notify.contract.events.incidents import (
     IncidentAcknowledged,
     IncidentChanged,
-    IncidentWaterRestored,
+    IncidentWaterChanged,
 )
 from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
 from services.notify.delivery.messages.catalogue import word
@@ -20,6 +20,7 @@ from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.pager import cancel_calls
 from services.notify.incidents.reporters import notify_reporters
 from services.notify.incidents.store import incidents
+from services.notify.incidents.store.incident_log import WATER_KINDS
 from services.notify.incidents.views import view
 
 
@@ -134,10 +135,12 @@ class LockedIncident:
             reference=row.reference, what=what, state=row.state, by=name, at=at
         )
         work.emit(changed, utility=row.utility)
-        if what == "turn_on" and by is None:
+        if what in WATER_KINDS and by is None:
             for each in self.order_ids:
                 work.emit(
-                    IncidentWaterRestored(reference=row.reference, order_id=each, by=name, at=at)
+                    IncidentWaterChanged(
+                        reference=row.reference, order_id=each, is_on=what == "turn_on", by=name
+                    )
                 )
 
     @property

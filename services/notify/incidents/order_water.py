@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from services.cases.contract.events.orders import OrderFacts, Outage
 from services.chassis.db.work import Work
+from services.notify.contract.types.incidents import IncidentState
 from services.notify.delivery.messages.catalogue import word
 from services.notify.incidents import water
 from services.notify.incidents.locked_incident import LockedIncident
-from services.notify.incidents.store import incident_log, incidents
+from services.notify.incidents.store import incidents
 from services.notify.public_notices import store as public_notices
 
 
@@ -20,19 +21,18 @@ def follow_outage(work: Work, outage: Outage, order: OrderFacts) -> None:
         others = (public_notices.shut_off(session, utility, x) for x in incident.order_ids)
         if outage.phase == "off":
             if is_off != "log":
-                _log(incident, order.number, is_on=False)
+                _log(incident, "water_off", order.number)
         elif is_off and not any(each and each.phase == "off" for each in others):
-            latest = incident_log.latest_water_entry(session, [incident.row.reference, reference])
             if outage.phase == "restored":
-                _log(incident, order.number, is_on=True)
-            elif latest and not latest.by_name:  # an officer's own entry is not undone
-                _log(incident, word("shut_off_undone", "nb", order=order.number), is_on=True)
+                _log(incident, "water_on", order.number)
+            elif is_off == "log" and not water.is_logged_off_by_person(session, reference):
+                _log(incident, "crew_sent", word("shut_off_undone", "nb", order=order.number))
 
 
-def _log(incident: LockedIncident, text: str, *, is_on: bool) -> None:
+def _log(incident: LockedIncident, state: IncidentState, text: str) -> None:
     row = incident.row
     if row.state == "resolved":
-        row.state_before = "water_on" if is_on else "water_off"
+        row.state_before = state
     elif row.state != incidents.OPEN:  # paging goes on until a person acknowledges it
-        row.state = "water_on" if is_on else "water_off"
-    incident.note("turn_on" if is_on else "shut_off", text, by="")
+        row.state = state
+    incident.note("shut_off" if state == "water_off" else "turn_on", text, by="")

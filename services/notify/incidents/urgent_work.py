@@ -25,6 +25,7 @@ from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, page_first
 from services.notify.incidents.store import incidents
 from services.notify.on_call.store import phones
+from services.notify.public_notices import store as public_notices
 
 COUNTED_TOGETHER = timedelta(minutes=10)
 """The window in which a firm's urgent orders are counted for batching, like a source's reports."""
@@ -42,7 +43,9 @@ def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed)
     incident = LockedIncident(work, row)
     if isinstance(event, UrgentOrderRegistered):
         order = event.order
-        row.facts = {**row.facts, "order_id": order.order_id}
+        linked = public_notices.shut_off(work.session, row.utility, row.facts.get("order_id", ""))
+        if order.kind == "shut_off" or linked is None or linked.phase == "cancelled":
+            row.facts = {**row.facts, "order_id": order.order_id}
         incident.note("order", f"{in_language(order.kind_title, 'nb')}, {order.number}", by="")
     else:
         incident.note("application", event.firm.name, by="")

@@ -40,6 +40,15 @@ def shut_off_at(session: Session, incident: Incident) -> datetime | None:
     return entry.at if entry and entry.kind == "shut_off" else None
 
 
+def is_logged_off_by_person(session: Session, reference: str) -> bool:
+    """Return whether the log says that the water is off, in an entry that no order wrote."""
+    incident = session.get_one(Incident, reference)
+    whole = session.get_one(Incident, incident.part_of or reference)
+    references = [each.reference for each in _with_parts(session, whole)]
+    entry = incident_log.latest_water_entry(session, references)
+    return bool(entry and entry.kind != "turn_on" and entry.by_name)
+
+
 def _with_parts(session: Session, incident: Incident) -> list[Incident]:
     parts = incidents.parts_of(session, [incident.reference])
     return [incident, *parts.get(incident.reference, ())]

@@ -29,8 +29,8 @@ def release(
     _send_by_mail(work, notice, to_firms=to_firms)
     alerts.begin(work, notice)
     if notice.incident:
-        title = notice.title["nb"]
-        write_log(work, notice.incident, "tell_public", by=work.actor.name, at=work.now, text=title)
+        title, by = notice.title["nb"], work.actor.name if work.actor.user_id else ""
+        write_log(work, notice.incident, "tell_public", by=by, at=work.now, text=title)
     content = {name: getattr(notice, name) for name in PublicNoticePublished.model_fields}
     work.emit(PublicNoticePublished(**content))
 

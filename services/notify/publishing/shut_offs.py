@@ -15,6 +15,8 @@ from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.incidents import water
+from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.order_water import follow_outage
 from services.notify.incidents.store.incidents import with_order
 from services.notify.public_notices import areas, store
@@ -74,7 +76,9 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
         if outage.phase in SCHEDULED and (was not in SCHEDULED or is_moved):
             _draft(work, order, outage, area)
     elif is_public:
-        _follow_up(work, order, notice, applied, was)
+        is_ahead = notice.incident and water.is_logged_off_by_person(work.session, notice.incident)
+        if order.phase in {"off", "restored"} or not is_ahead:  # the incident knows better
+            _follow_up(work, order, notice, applied, was)
     else:
         _update_draft(work, order, notice, applied)
 
@@ -84,6 +88,9 @@ def _draft(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
     draft = _new_notice(work, order, notice_id, area)
     draft.incident = min(with_order(work.session, order.utility, order.order_id), default=None)
     draft.shapes = areas.around(outage.lat, outage.lon, outage.radius_metres)
+    if draft.incident and not draft.shapes:
+        place = work.session.get_one(Incident, draft.incident).report["place"]
+        draft.shapes = areas.around(place.get("lat"), place.get("lon"), outage.radius_metres)
     _write(work, draft, _first_kind(order), _times(work, order, draft, (None, None)))
     work.session.add(draft)
     facts = {"kind": draft.kind, "area": draft.area}

@@ -5,7 +5,12 @@ from datetime import timedelta
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
-from services.cases.contract.operations.orders import CompleteOrder, ListOrders, ReopenOrder
+from services.cases.contract.operations.orders import (
+    CompleteOrder,
+    ListOrders,
+    RejectOrder,
+    ReopenOrder,
+)
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.chassis import clock
 from services.notify.contract.operations.closing import ResolveIncident
@@ -89,24 +94,44 @@ def test_undoing_the_turn_on_lists_the_closed_incident_again(leak):
     assert [each.outdated_notice for each in leak.call(ListWaterLeftOff()).items] == [None]
 
 
-@pytest.mark.parametrize("is_logged", [False, True])
-def test_undoing_the_shut_off_retains_only_the_officers_own_step(life, is_logged):
-    leak = Leak(life, is_done=False)
-    if is_logged:
-        leak.do(RecordStep, step="shut_off")
-    leak.call(CompleteOrder(order_id=leak.off))
-    assert leak.do(GetIncident).is_water_off
+def test_undoing_the_shut_off_undoes_it_on_the_incident(leak):
     leak.call(ReopenOrder(order_id=leak.off))
 
-    assert leak.do(GetIncident).is_water_off == is_logged
+    incident = leak.do(GetIncident)
+    assert (incident.is_water_off, incident.state) == (False, "crew_sent")
 
 
-def test_the_notice_of_an_order_that_was_never_marked_done_keeps_the_incident_listed(life):
+def test_no_change_of_the_order_retracts_a_notice_against_the_officers_own_step(life):
     leak = Leak(life, is_done=False)
+    leak.do(RecordStep, step="shut_off")
+    leak.call(ReopenOrder(order_id=leak.off))
+    leak.call(RejectOrder(order_id=leak.off, reason="Vakten stengte"))
+    assert (leak.do(GetIncident).is_water_off, leak.notice.kind) == (True, "acute_closure")
     leak.do(ResolveIncident, note="Ferdig", water="on")
 
     [listed] = leak.call(ListWaterLeftOff()).items
     assert listed.outdated_notice == leak.notice.notice_id
+
+
+@pytest.mark.parametrize("first", ["shut_off", "start_repair"])
+def test_steps_on_the_incident_leave_no_open_order(life, first):
+    leak = Leak(life, is_done=False)
+    for step in (first, "turn_on"):
+        leak.do(RecordStep, step=step)
+
+    assert (leak.call(ListOrders()).items, leak.listed) == ([], [0, 0])
+    assert (leak.notice.kind, leak.do(GetIncident).state) == ("water_back", "water_on")
+
+
+def test_correcting_the_report_warns_of_the_order_and_allows_another(life, leak):
+    assert "beholder adressen" in life.town.shown(f"/ny-hendelse?hendelse={leak.reference}")
+    assert "Registrer hasteoppdrag" in life.town.shown(f"/hendelser/{leak.reference}")
+
+
+def test_another_kind_of_order_does_not_replace_the_shut_off(leak):
+    leak.order("turn_on", incident=leak.reference)
+
+    assert leak.do(GetIncident).facts.order_id == leak.off
 
 
 def test_a_merged_incident_has_water_when_both_its_shut_offs_have_ended(leak):

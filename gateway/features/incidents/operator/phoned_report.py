@@ -33,6 +33,7 @@ async def show_form(
         caller,
         "operator/phoned_report.html",
         reference=reference,
+        order_id=incident.facts.order_id if incident else "",
         version=incident.version if incident else "",
         severity=str(incident.severity) if incident and is_written else "",
         report=report if is_written else None,

@@ -82,7 +82,7 @@ def _add_turn_on(request: RegisterUrgentOrder, shut_off: LockedOrder) -> OrderVi
     if own:
         order = LockedOrder(case, own[0])
         order.row.urgent = True
-        order.record("accept", "accepted")
+        order.record(action="accept", status="accepted")
     else:
         order = place_urgent_turn_on(case, off, request.details)
     order.emit(

@@ -78,12 +78,12 @@ class FirmHandledIncident(IncidentEvent):
     description: str
 
 
-class IncidentWaterRestored(IncidentEvent):
-    """A person recorded that the water is on at an incident that has an urgent order."""
+class IncidentWaterChanged(IncidentEvent):
+    """A person recorded that the water is off, or on, at an incident that has an urgent order."""
 
     order_id: str
+    is_on: bool
     by: str
-    at: datetime
 
 
 class SourceResolved(IncidentEvent):

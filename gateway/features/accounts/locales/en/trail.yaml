@@ -134,7 +134,7 @@ trail:
     freeze_changed: Freeze changed
     freeze_comes_up: Freeze reminder sent
     inactivity_warned: Inactive account warning sent
-    incident_water_restored: Water turned on after an incident
+    incident_water_changed: Water shut off or turned on at an incident
     firm_handled_incident: Incident repaired by a firm
     application_owed: Firm asked to submit a notice after urgent work
     documentation_owed: Firm asked to keep its documentation after urgent work

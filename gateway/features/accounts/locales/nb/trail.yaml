@@ -134,7 +134,7 @@ trail:
     freeze_changed: Nedetid endret
     freeze_comes_up: Minnet om nedetid
     inactivity_warned: Varslet om ubrukt konto
-    incident_water_restored: Vannet satt på etter hendelse
+    incident_water_changed: Vannet stengt eller satt på ved hendelse
     firm_handled_incident: Hendelse utbedret av foretak
     application_owed: Foretak bedt om melding etter hastearbeid
     documentation_owed: Foretak bedt om å ta vare på dokumentasjon etter hastearbeid

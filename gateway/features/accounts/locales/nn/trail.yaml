@@ -134,7 +134,7 @@ trail:
     freeze_changed: Nedetid endra
     freeze_comes_up: Minna om nedetid
     inactivity_warned: Varsla om ubrukt konto
-    incident_water_restored: Vatnet sett på etter hending
+    incident_water_changed: Vatnet stengt eller sett på ved hending
     firm_handled_incident: Hending utbetra av føretak
     application_owed: Føretak bede om melding etter hastearbeid
     documentation_owed: Føretak bede om å ta vare på dokumentasjon etter hastearbeid

@@ -119,6 +119,7 @@ incident:
   notice_draft: Not published
   still_told: The incident is closed, but the public notice still says that the water is off.
   tell_water_back: Announce that the water is back on
+  order_place: The urgent order and public notices keep their address. If it is wrong, tell the crew, reject the order and register a new one.
   see_order: View order
   save: Save
   water_still_off: The water is still recorded as off. Is it back on?

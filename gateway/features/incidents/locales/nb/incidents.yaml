@@ -119,6 +119,7 @@ incident:
   notice_draft: Ikke publisert
   still_told: Hendelsen er lukket, men driftsmeldingen sier fortsatt at vannet er stengt.
   tell_water_back: Meld at vannet er tilbake
+  order_place: Hasteoppdraget og driftsmeldinger beholder adressen de har. Er den feil, sier du fra til mannskapet, avviser oppdraget og registrerer et nytt.
   see_order: Se bestillingen
   save: Lagre
   water_still_off: Vannet er fortsatt stengt. Er det på igjen?

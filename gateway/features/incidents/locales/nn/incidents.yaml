@@ -119,6 +119,7 @@ incident:
   notice_draft: Ikkje publisert
   still_told: Hendinga er lukka, men driftsmeldinga seier framleis at vatnet er stengt.
   tell_water_back: Meld at vatnet er tilbake
+  order_place: Hasteoppdraget og driftsmeldingar held på adressa dei har. Er ho feil, seier du frå til mannskapet, avviser oppdraget og registrerer eit nytt.
   see_order: Sjå bestillinga
   save: Lagre
   water_still_off: Vatnet er framleis stengt. Er det på att?

@@ -189,6 +189,7 @@ class VisibleCase(GuardedCase):
             time_limit=time_limit,
             lapses_at=None if row.status == "closed" else row.lapses_at,
             orders=self._order_views(placed) if placed else [],
+            water_off=Water(placed).is_off,
             turn_on_missing=Water(placed).lacks_turn_on_order,
             inspect_again=needs_reinspection(placed),
             duties=self._duties() if related.duties else [],

@@ -170,3 +170,12 @@ def test_a_standard_text_opens_although_its_case_type_is_switched_off(life):
     life.others.call(SetRules(not_offered=["PASL-FETT"]))
 
     assert life.town.get("staff", "/standardtekster/basis-grease").status_code == 200
+
+
+def test_staff_can_register_an_appeal_although_firms_are_not_offered_its_form(life):
+    life.approve()
+    life.others.call(SetRules(not_offered=["KLAGE"]))
+
+    assert life.town.get("staff", f"/ny-sak/KLAGE?sak={life.case.number}").status_code == 200
+    life.others.register("KLAGE", 0, followed_case=life.case.number)
+    assert life.others.reload(life.case).appeal

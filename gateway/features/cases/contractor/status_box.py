@@ -21,6 +21,8 @@ class StatusBox:
     heading: str
     must_fix: bool
     """Whether the firm must correct something during the work."""
+    is_working: bool
+    """Whether the case is approved, and its work not yet reported as completed."""
 
 
 def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
@@ -62,6 +64,7 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
         _first(labels) or f"waiting_on.{case.waiting_on}",
         _first(headings) or f"next.contractor.{case.status}",
         must_fix,
+        case.status in WORKING,
     )
 
 

@@ -65,6 +65,7 @@ async def _deliver(
         "item": item,
         "text": form.text(f"{item}.text"),
         "document_ids": documents,
+        "adds_photos": True,
         "taken": [{"document_id": each, "at": taken_at} for each in documents if taken_at],
     }
     try:

@@ -118,7 +118,7 @@ async def register_from_applicant(
         await _supplement(request, caller, values, scans)
     elif operation is DeliverItem:
         for item in form.all("items") or [""]:
-            delivery = {**values, "item": item or None, "document_ids": scans}
+            delivery = {**values, "item": item or None, "document_ids": scans, "adds_photos": True}
             await _send(replace(caller, key=f"{caller.key}.{item}"), operation, delivery)
     elif operation is AnswerDuty:
         await _send(

@@ -59,7 +59,7 @@ async def show_types_to_register(request: Request, caller: Handler) -> Response:
 @router.get("/ny-sak/{code}")
 async def show_registration(request: Request, caller: Handler, code: str) -> Response:
     """Show the form. The query's `sak` is the number of the case that the new one concerns."""
-    case_type = await caller.call(GetCaseType(utility=caller.utility, code=code))
+    case_type = await caller.call(GetCaseType(utility=caller.utility, code=code, not_offered=True))
     form, views = await read_form(request), [*subject_of(case_type), *questions_of(case_type)]
     typed = await read_typed_case(request, caller, views)
     if number := request.query_params.get("sak"):
@@ -79,7 +79,7 @@ async def show_registration(request: Request, caller: Handler, code: str) -> Res
 @router.post("/ny-sak/{code}")
 @on_refusal(show_registration)
 async def register_application(request: Request, caller: Handler, code: str) -> Response:
-    case_type = await caller.call(GetCaseType(utility=caller.utility, code=code))
+    case_type = await caller.call(GetCaseType(utility=caller.utility, code=code, not_offered=True))
     form, views = await read_form(request), [*subject_of(case_type), *questions_of(case_type)]
     typed = await read_typed_case(request, caller, views)
     if typed.is_editing:

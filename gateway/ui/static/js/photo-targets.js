@@ -7,7 +7,8 @@ const MOVED_ON = ["ActionNotOpen", "NoSuchItem"];
 const SENDERS = {
   checklist({ key, caseId, item, documentId, takenAt, place }) {
     const taken = [{ document_id: documentId, at: takenAt, ...place }];
-    return call("POST", `/cases/${caseId}/checklist/${item}`, { document_ids: [documentId], taken }, `${key}-delivered`);
+    const delivery = { document_ids: [documentId], taken, adds_photos: true };
+    return call("POST", `/cases/${caseId}/checklist/${item}`, delivery, `${key}-delivered`);
   },
   draft({ key, caseId, item, documentId }) {
     return call("POST", `/cases/${caseId}/form/files`, { field: item, document_id: documentId }, `${key}-attached`);

@@ -139,7 +139,8 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
         raise EmptyDelivery(errors=[FieldError(field="text", code="required")])
     documents.mark_submitted(work, request.case_id, request.document_ids)
     row = completion.get_or_add(work.session, request.case_id, request.item)
-    kept = [] if item.status == "returned" else [*row.document_ids]
+    replaces = item.status == "returned" and not (request.adds_photos and item.on_site)
+    kept = [] if replaces else [*row.document_ids]
     added = [each for each in request.document_ids if each not in kept]
     replaced = {} if kept or not added else dict.fromkeys(row.document_ids, added[0])
     row.document_ids = kept + added

@@ -66,6 +66,8 @@ class DeliverItem(ApplicantRequest, Command[Checklist]):
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     document_ids: list[str] = Field(default=[], max_length=20)
     taken: list[TakenAt] = Field(default=[], max_length=20)
+    adds_photos: bool = False
+    """Retain the files of a returned item that is photographed on site."""
 
 
 class TakeBackFile(Command[Checklist]):

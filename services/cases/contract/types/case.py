@@ -211,6 +211,8 @@ class CaseView(CaseRow):
     """Documentation required before an approved case can end; empty before approval."""
     orders: list[OrderView] = []
     """Work orders of an approved case, sorted by time."""
+    water_off: bool = False
+    """Whether a shut-off is done, and no turn-on since."""
     turn_on_missing: bool = False
     """Whether the water is shut off with no order to turn it back on."""
     inspect_again: bool = False

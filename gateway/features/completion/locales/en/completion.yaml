@@ -203,6 +203,10 @@ work:
   taken: Taken {when}
   send_all: Submit documentation for review
   all_in: Everything is uploaded.
+  photos_remain: New photos are added to these. Afterwards you can withdraw any that are wrong.
+  files_replaced: What you deliver now replaces all the files here.
+  called_off: Is the work not going ahead? Write to us in the case, and we will close it.
+  water_off: The water is off now. The order to turn it on is shown below.
   returned_why: 'Must be corrected: {reason}'
   approve_item: Approve
   return_item: Needs correcting

@@ -203,6 +203,10 @@ work:
   taken: Tatt {when}
   send_all: Send dokumentasjonen til kontroll
   all_in: Alt er levert.
+  photos_remain: Nye bilder kommer i tillegg til disse. Etterpå kan dere ta tilbake dem som er feil.
+  files_replaced: Det dere leverer nå, erstatter alle filene her.
+  called_off: Blir ikke arbeidet noe av? Skriv til oss i saken, så avslutter vi den.
+  water_off: Vannet er stengt nå. Bestillingen av påsetting står nedenfor.
   returned_why: 'Må rettes: {reason}'
   approve_item: Godkjenn
   return_item: Må rettes

@@ -203,6 +203,10 @@ work:
   taken: Teke {when}
   send_all: Send dokumentasjonen til kontroll
   all_in: Alt er levert.
+  photos_remain: Nye bilete kjem i tillegg til desse. Etterpå kan de ta tilbake dei som er feil.
+  files_replaced: Det de leverer no, erstattar alle filene her.
+  called_off: Blir det ikkje noko av arbeidet? Skriv til oss i saka, så avsluttar vi henne.
+  water_off: Vatnet er stengt no. Bestillinga av påsetjing står nedanfor.
   returned_why: 'Må rettast: {reason}'
   approve_item: Godkjenn
   return_item: Må rettast

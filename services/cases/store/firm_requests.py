@@ -43,7 +43,7 @@ def is_waiting(now: Now) -> ColumnElement[bool]:
         ),
         and_(
             FirmRequest.kind == "permit",
-            Case.status.in_(APPROVED),
+            Case.status.in_((*APPROVED, "appealed")),
             Case.lapses_at < FirmRequest.expires_at,
         ),
         and_(~FOR_TIME, Case.status.not_in(ENDED), Case.firm_id == FirmRequest.applicant_id),

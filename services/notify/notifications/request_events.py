@@ -80,7 +80,10 @@ REQUEST_NOTIFICATIONS = (
         "time_request_answered",
         firm,
         _time_answer,
-        when=lambda event: event.settled in {"granted", "refused", "expired"},
+        when=lambda event: (
+            event.settled in {"granted", "refused", "expired"}
+            or (event.settled, event.time_limit) == ("obsolete", "permit")
+        ),
     ),
     Notification(
         TimeRequestSettled,

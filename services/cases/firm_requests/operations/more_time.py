@@ -74,7 +74,7 @@ def list_time_requests(_request: ListTimeRequests, work: Work) -> FirmRequests:
 
 
 def _time_limit(row: Case) -> TimeLimit:
-    limit = time_limits.current(row.status, row.due_at, row.lapses_at)
+    limit = time_limits.current(row.work_status, row.due_at, row.lapses_at)
     if limit is None:
         raise ActionNotOpen(action="request_more_time", status=row.status, reason="status")
     return limit

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from services.cases.contract.operations.appeals import AppealDecision
 from services.cases.contract.operations.deficiencies import (
     CloseUnanswered,
     ListUnanswered,
@@ -150,6 +151,15 @@ def test_permit_does_not_lapse_while_a_request_waits(driver: Driver, approved: C
     assert len(driver.published("lapse_warned")) == 2
     go_to(driver, date(2030, 5, 3))
     assert driver.look(approved).status == "lapsed"
+
+
+def test_a_request_can_be_granted_during_an_appeal(driver: Driver, approved: CaseView) -> None:
+    request_id = request_time(driver, approved, LATER_START)
+    driver.request(AppealDecision(case_id=approved.case_id, text="Vilkåret er urimelig"), FIRM)
+    driver.run_task("expire_requests")
+    driver.request(answer(request_id), CASEWORKER)
+
+    assert driver.look(approved).lapses_at == end_of_day(LATER_START)
 
 
 def test_an_order_does_not_end_a_request(driver: Driver, approved: CaseView) -> None:

@@ -47,6 +47,12 @@ def test_firm_gets_the_answer_with_the_deadline_that_applies(known: Driver) -> N
     assert "er innvilga. Arbeidet må starte innan 2. november 2026." in mailed(known)[FIRM_EMAIL]
 
 
+def test_firm_is_told_when_its_request_about_the_start_deadline_is_obsolete(known: Driver) -> None:
+    answer = {"time_limit": "permit", "settled": "obsolete", "due_at": None, "reason": ""}
+    known.consume(happened(TimeRequestSettled, **answer))
+    assert "er ikkje lenger aktuell" in mailed(known)[FIRM_EMAIL]
+
+
 def test_applicant_is_asked_for_consent_and_staff_are_notified_of_it(known: Driver) -> None:
     known.consume(colleague("sara", "caseworker"))
     known.consume(happened(TakeoverRequested, **BY_SLUK, reason="Avtalt", expires_at=AT))

@@ -40,7 +40,7 @@ enrol:
   mobile_help: Norwegian mobile number, eight digits.
   send: Send code
   why: Why do we do this?
-  why_words: Two-factor login makes it hard for anyone else to log in as you, even if they know your password. The emailed link confirms that you are the one registering the number.
+  why_words: Two-factor login makes it hard for anyone else to log in as you, even if they know your password. The emailed link confirms that you are the one setting it up.
 me:
   title: My account
   profile: Profile

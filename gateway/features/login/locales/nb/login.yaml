@@ -40,7 +40,7 @@ enrol:
   mobile_help: Norsk mobilnummer, åtte siffer.
   send: Send kode
   why: Hvorfor gjør vi dette?
-  why_words: To trinn gjør det vanskelig for andre å logge inn som deg, selv om de kjenner passordet. Lenken på e-post viser at det er du som registrerer nummeret.
+  why_words: To trinn gjør det vanskelig for andre å logge inn som deg, selv om de kjenner passordet. Lenken på e-post viser at det er du som setter det opp.
 me:
   title: Min side
   profile: Profil

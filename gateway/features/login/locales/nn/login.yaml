@@ -40,7 +40,7 @@ enrol:
   mobile_help: Norsk mobilnummer, åtte siffer.
   send: Send kode
   why: Kvifor gjer vi dette?
-  why_words: To steg gjer det vanskeleg for andre å logge inn som deg, sjølv om dei kjenner passordet. Lenkja på e-post viser at det er du som registrerer nummeret.
+  why_words: To steg gjer det vanskeleg for andre å logge inn som deg, sjølv om dei kjenner passordet. Lenkja på e-post viser at det er du som set det opp.
 me:
   title: Mi side
   profile: Profil

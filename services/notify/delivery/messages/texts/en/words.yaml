@@ -136,3 +136,4 @@ request:
     refused: was refused
     withdrawn: was withdrawn
     expired: expired without an answer
+    obsolete: is no longer needed

@@ -136,3 +136,4 @@ request:
     refused: er avslått
     withdrawn: er trukket
     expired: gikk ut uten svar
+    obsolete: er ikke lenger aktuell

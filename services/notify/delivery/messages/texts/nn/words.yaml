@@ -136,3 +136,4 @@ request:
     refused: er avslått
     withdrawn: er trekt
     expired: gjekk ut utan svar
+    obsolete: er ikkje lenger aktuell

@@ -56,6 +56,8 @@ class BulkAction(Message):
     """Required to assign: the new caseworker, or `none` to return the cases to the queue."""
     check_meters: bool = False
     """Whether `accept` refuses a case that has `meter_warnings`."""
+    check_dispensation: bool = False
+    """Whether `accept` refuses a notice that asks for a dispensation."""
 
 
 class CaseResult(Message):
@@ -107,7 +109,9 @@ def _judgement(request: BulkAction, case: SelectedCase) -> AcceptNotice | Decide
     shown = case.model_dump(exclude={"instead_of"})
     if request.action == "approve":
         return DecideCase(**shown)
-    return AcceptNotice(**shown, check_meters=request.check_meters)
+    return AcceptNotice(
+        **shown, check_meters=request.check_meters, check_dispensation=request.check_dispensation
+    )
 
 
 async def _judge(

@@ -164,6 +164,10 @@ def _ending(form: PostedForm) -> dict[str, Any]:
     return {"reason": form.text("reason"), "sure": form.text("sure") == "yes"}
 
 
+def _acceptance(form: PostedForm) -> dict[str, Any]:
+    return {**_ending(form), "check_dispensation": True}
+
+
 def _closing(form: PostedForm) -> dict[str, Any]:
     return {**_ending(form), "accepts": form.text("by_mistake") != "yes", "check_document": True}
 
@@ -199,7 +203,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "uttalelse": (decisions.AnswerStatement, _statement),
     "forleng": (endings.ExtendCase, _extension),
     "avslutt": (endings.CloseCase, _closing),
-    "til-etterretning": (endings.AcceptNotice, _ending),
+    "til-etterretning": (endings.AcceptNotice, _acceptance),
     "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _final_approval),
     "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),
     "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),

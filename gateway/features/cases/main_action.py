@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.case import CaseView, asks_for_dispensation
 from services.chassis.messages import Actor
 
 
@@ -62,6 +62,8 @@ def main_action(case: CaseView, actor: Actor) -> MainAction | None:
         enabled.discard(TAKE_NOTE.name)  # closing accepts only a notice that no work follows
     if case.awaits_document and not case.proposal:
         enabled -= {TAKE_NOTE.name, PROPOSE.name}
+    if asks_for_dispensation(case.values):
+        enabled.discard(ACCEPT.name)
     if case.proposal:
         enabled -= {ACCEPT.name, TAKE_NOTE.name}  # a returned proposal is revised
     is_prepared = case.appeal and case.appeal.prepared_at

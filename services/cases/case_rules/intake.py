@@ -13,6 +13,7 @@ from services.cases.case.plugins import PLUGINS, RuleVerdict
 from services.cases.case.sweeping import lock_as_system
 from services.cases.case_rules import store
 from services.cases.case_rules.rules import find_faults, matches
+from services.cases.contract.types.case import asks_for_dispensation
 from services.cases.contract.types.case_rules import (
     CaseRuleKind,
     IntakeRules,
@@ -109,7 +110,7 @@ def _try_to_accept(case: LockedCase, rule: RuleRef, verdicts: set[RuleVerdict]) 
     """Accept the notice unless it has an objection or has changed, or a plugin refuses."""
     row, session = case.row, case.work.session
     row.acceptance_blocked_by = objections.kinds_of(list_objections(case)) or None
-    if "refuse" in verdicts:
+    if "refuse" in verdicts or asks_for_dispensation(row.form):
         return False
     if rule not in [
         each.ref for each in store.list_stored(session, row.utility)

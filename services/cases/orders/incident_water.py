@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.cases.case.locked import LockedCase
-from services.cases.contract.events.orders import OrderProgressed
+from services.cases.contract.events.orders import OrderProgressed, OrderReopened
 from services.cases.domain.order_moves import OPEN
 from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
@@ -28,6 +28,8 @@ def on_incident_water_changed(event: IncidentWaterChanged, work: Work) -> None:
         return
     work.session.refresh(linked)  # it may have changed while waiting for the case lock
     case = LockedCase(work, row)
+    if not event.is_on and linked.status == "done":
+        _reopen_turn_on(case)
     done = []
     if linked.kind == "shut_off" and linked.status in OPEN:
         done.append(_complete(LockedOrder(case, linked)))
@@ -40,6 +42,18 @@ def on_incident_water_changed(event: IncidentWaterChanged, work: Work) -> None:
 def _complete(order: LockedOrder) -> LockedOrder:
     order.record(action="complete", status="done")
     return order
+
+
+def _reopen_turn_on(case: LockedCase) -> None:
+    """Undo the latest turn-on, because the water is off again."""
+    placed = orders.list_of_case(case.work.session, case.row.id)
+    done = [each for each in placed if each.kind == "turn_on" and each.status == "done"]
+    if done and not still_off(placed):
+        order = LockedOrder(case, max(done, key=lambda each: each.changed_at))
+        order.release_window()
+        order.row.urgent = True
+        order.record(action="reopen", status="accepted")
+        order.emit(OrderReopened)
 
 
 def _turn_on_for(case: LockedCase, linked: WorkOrder) -> LockedOrder | None:

@@ -123,6 +123,16 @@ def test_steps_on_the_incident_leave_no_open_order(life, first):
     assert (leak.notice.kind, leak.do(GetIncident).state) == ("water_back", "water_on")
 
 
+def test_shutting_off_again_is_announced_and_so_is_its_end(leak):
+    announced = []
+    for step in ("turn_on", "shut_off", "turn_on"):
+        leak.do(RecordStep, step=step)
+        announced.append(leak.notice.kind)
+
+    assert announced == ["water_back", "acute_closure", "water_back"]
+    assert leak.call(ListOrders()).items == []
+
+
 def test_correcting_the_report_warns_of_the_order_and_allows_another(life, leak):
     assert "beholder adressen" in life.town.shown(f"/ny-hendelse?hendelse={leak.reference}")
     assert "Registrer hasteoppdrag" in life.town.shown(f"/hendelser/{leak.reference}")

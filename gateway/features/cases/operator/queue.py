@@ -141,7 +141,7 @@ def _bulk_action(form: PostedForm) -> BulkAction:
         for case_id in form.all("case_ids")
     ]
     values = {"action": form.text("do"), "cases": cases, "person_id": form.text("person_id")}
-    return validate(BulkAction, {**values, "check_meters": True})
+    return validate(BulkAction, {**values, "check_meters": True, "check_dispensation": True})
 
 
 async def _queue_values(

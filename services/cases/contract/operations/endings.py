@@ -46,6 +46,8 @@ class AcceptNotice(Judgement, ConfirmsObjections):
     """A remark to the firm."""
     sure: bool = False
     """Confirms the action despite an unanswered question from the firm, or a meter warning."""
+    check_dispensation: bool = False
+    """Also require `sure` if the form asks for a dispensation, which acceptance does not grant."""
     check_meters: bool = False
     """Whether to require `sure` if the case has `meter_warnings`."""
 

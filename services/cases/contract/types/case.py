@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
@@ -138,6 +139,11 @@ class CasePage(Message):
     """Similar street names that were searched instead, when the typed query had no matches."""
     total: int | None = None
     """Number of cases on all pages, if `with_total` was set; 1001 means more than 1000."""
+
+
+def asks_for_dispensation(values: Mapping[str, Any]) -> bool:
+    """Return whether a form asks for a dispensation, which takes a decision."""
+    return values.get("needs_dispensation") is True
 
 
 class CaseView(CaseRow):

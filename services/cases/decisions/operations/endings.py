@@ -22,7 +22,7 @@ from services.cases.contract.operations.endings import (
     ReportStart,
     UndoWorkReport,
 )
-from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.case import CaseView, asks_for_dispensation
 from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
@@ -96,7 +96,7 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     """Acknowledge a notice, which allows the work to start or, if it is done, closes the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question
-    is unanswered or (with `check_meters`) a meter has a warning, unless confirmed with `sure`.
+    is unanswered or one of the request's `check_` options applies, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     accept(
@@ -104,7 +104,11 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
         seen=request.seen,
         confirmed_objections=request.confirmed_objections,
         sure=request.sure,
-        doubts={"meter_in_doubt": request.check_meters and bool(about_meters(case))},
+        doubts={
+            "meter_in_doubt": request.check_meters and bool(about_meters(case)),
+            "dispensation_open": request.check_dispensation
+            and asks_for_dispensation(case.row.form),
+        },
         reason=request.reason,
     )
     if case.row.status == "closed":

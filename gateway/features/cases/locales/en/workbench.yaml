@@ -31,6 +31,7 @@ workbench:
   noted_order_first: "The notice has been accepted. Before you start, order: {work}."
   edit_decision: "Edit the decision first"
   add_document: "The applicant asks for a document. Choose “Add a document”, and add it as outgoing. Then you can close the case."
+  decide_dispensation: "The notice applies for an exemption. Answer that in a decision."
   accept_or_take: "If everything is in order, accept the notice. Otherwise, take the case and ask for more information."
   more_actions: More actions
   manage: Assignment, firms and access

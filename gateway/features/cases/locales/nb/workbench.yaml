@@ -31,6 +31,7 @@ workbench:
   noted_order_first: "Meldingen er tatt til etterretning. Før dere starter, må dere bestille: {work}."
   edit_decision: "Endre vedtaket først"
   add_document: "Søkeren ber om et dokument. Velg «Legg til dokument», og legg det i saken som utgående. Så kan du avslutte saken."
+  decide_dispensation: "Meldingen har en søknad om dispensasjon. Svar på den i et vedtak."
   accept_or_take: "Er alt i orden, tar du meldingen til etterretning. Ellers tar du saken og ber om opplysninger."
   more_actions: Flere handlinger
   manage: Fordeling, foretak og innsyn

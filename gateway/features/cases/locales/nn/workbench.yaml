@@ -31,6 +31,7 @@ workbench:
   noted_order_first: "Meldinga er teken til etterretning. Før de startar, må de bestille: {work}."
   edit_decision: "Endre vedtaket først"
   add_document: "Søkjaren ber om eit dokument. Vel «Legg til dokument», og legg det i saka som utgåande. Så kan du avslutte saka."
+  decide_dispensation: "Meldinga har ein søknad om dispensasjon. Svar på han i eit vedtak."
   accept_or_take: "Er alt i orden, tek du meldinga til etterretning. Elles tek du saka og ber om opplysningar."
   more_actions: Fleire handlingar
   manage: Fordeling, føretak og innsyn

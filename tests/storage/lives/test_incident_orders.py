@@ -25,8 +25,8 @@ from tests.storage.lives.test_water_left_off import publish, reported
 class Leak:
     """An incident with an urgent shut-off, whose notice is published."""
 
-    def __init__(self, life, *, is_done=True):
-        self.life, self.reference = life, reported(life)
+    def __init__(self, life, *, is_done=True, **report):
+        self.life, self.reference = life, reported(life, **report)
         self.off = self.order("shut_off", incident=self.reference)
         if is_done:
             self.call(CompleteOrder(order_id=self.off))
@@ -131,6 +131,19 @@ def test_shutting_off_again_is_announced_and_so_is_its_end(leak):
 
     assert announced == ["water_back", "acute_closure", "water_back"]
     assert leak.call(ListOrders()).items == []
+
+
+def test_closing_with_the_water_off_publishes_no_new_time(life):
+    leak = Leak(life, is_done=False, water_off="yes")
+    published = leak.notice
+    life.town.portal.set_clock(clock.now() + timedelta(minutes=5))
+    leak.do(ResolveIncident, note="Venter på deler", water="stays_off")
+
+    assert (leak.notice.notice_id, leak.listed) == (published.notice_id, [1, 1])
+
+
+def test_the_orders_notice_gets_an_area_from_the_reports_position(life):
+    assert Leak(life, lat=60.39, lon=5.32).notice.shapes
 
 
 def test_correcting_the_report_warns_of_the_order_and_allows_another(life, leak):

@@ -46,9 +46,11 @@ def test_turning_it_on_ends_the_listing_also_after_reopening(life):
     assert life.call("staff", ReopenIncident(reference=reference)).state == "water_on"
 
 
-def reported(life, water_off="no"):
+def reported(life, water_off="no", **position):
     report = {"description": "Brudd", "severity": 3, "reporter": {"name": "Kari", "phone": ""}}
-    written = WriteDownReport(place={"address": "Kaien 2"}, water_off=water_off, **report)
+    written = WriteDownReport(
+        place={"address": "Kaien 2", **position}, water_off=water_off, **report
+    )
     return life.call("staff", written).reference
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import re
 import shutil
 import subprocess
 import sys
+from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -25,6 +27,7 @@ _ONLY_BACKUPS = ("--include=/objects/***", "--include=/????-??-??T??????/***", "
 _STORED_FILES = ("--include=/objects/", "--include=/objects/**/", f"--include=/objects/**{SUFFIX}")
 _EXPECTED = ("objects", "????-??-??T??????", "lost+found", "[.@#]*")
 """What an unused destination may hold: an interrupted copy, and a disk's or NAS's own folders."""
+_HASHED = "objects/sha256"
 NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
 CHECK_FAILED = "The newest backup failed its check. Take a new one, and check that."
 _NAME_PARENT = " --from names the folder that holds the dated backups and `objects`."
@@ -61,20 +64,42 @@ def backup(site: SiteFolder, *arguments: str) -> None:
 
 
 def check(site: SiteFolder, name: str) -> None:
-    """Check a backup. If the newest one fails, `watch` reports it until the next backup."""
+    """Check a backup. If the newest one fails, `watch` reports it until the next backup.
+
+    Afterwards, the intact stored files replace any that differ in the off-host copy.
+    """
+    _require_backup(site)
     try:
         run_tool(site, "check", *name.split())
     except subprocess.CalledProcessError:
-        if any(name in ("", newest) for newest in site.backup_names[-1:]):
+        if name in ("", site.backup_names[-1]):
             site.backup_failure.write_text(CHECK_FAILED)
         raise
+    if (destination := site.facts.get("copy_to")) and _names_at(destination):
+        skipped = (f"--exclude={each.name}" for each in _damaged_files(site))
+        intact = (*skipped, "--include=/objects/", f"--include=/{_HASHED}/***", "--exclude=*")
+        _rsync("--checksum", *intact, f"{site.backups}/", destination)
+        echo(f"The stored files at {destination} now match these.")
+
+
+def _require_backup(site: SiteFolder) -> None:
+    if not site.backup_names:
+        raise CannotStart(f"There is no backup in {site.backups}. Run `site backup` first.")
+
+
+def _damaged_files(site: SiteFolder) -> Iterator[Path]:
+    """Yield the stored files in this host's backups that do not have the hash in their name."""
+    for path in site.backups.glob(f"{_HASHED}/*/*{SUFFIX}"):
+        with path.open("rb") as file:
+            if hashlib.file_digest(file, "sha256").hexdigest() + SUFFIX != path.name:
+                yield path
 
 
 def copy(site: SiteFolder, destination: str) -> None:
     """Copy the backups to a destination, and store it for every later backup."""
     destination = _folder(destination)
-    if not (own := site.backup_names):
-        raise CannotStart(f"There is no backup in {site.backups}. Run `site backup` first.")
+    _require_backup(site)
+    own = site.backup_names
     _require_other_disk(site, destination)
     _rsync("--no-perms", "--exclude=*", f"{site.backups}/", destination)  # creates the folder
     there = _names_at(destination)
@@ -83,6 +108,8 @@ def copy(site: SiteFolder, destination: str) -> None:
     if there and destination != site.facts.get("copy_to") and set(there).isdisjoint(own):
         raise CannotStart(f"{destination} has backups of another site. Name an empty folder.")
     _update(site, destination, there)
+    for path in _damaged_files(site):
+        echo(f"{path} is damaged. Run `site check-backup`, which repairs it here and in the copy.")
     site.remember(copy_to=destination)
     if site.backup_failure.exists() and site.backup_failure.read_text().startswith(_NOT_COPIED):
         site.backup_failure.unlink()
@@ -159,7 +186,11 @@ def restore(
     site.generate()
     site.schedule()
     if source and Path(source) != site.backups:
-        _rsync(*_ONLY_BACKUPS, source, f"{site.backups}/")
+        for path in list(_damaged_files(site)):
+            path.unlink()
+        fetch = (*_ONLY_BACKUPS, source, f"{site.backups}/")
+        _rsync("--ignore-existing", *fetch)
+        _rsync("--checksum", f"--exclude=/{_HASHED}", *fetch)
         site.remember(mirrored_to=source)
     for path in (site.backups, *site.backups.rglob("*")):
         os.chown(path, USER, USER, follow_symlinks=False)
@@ -170,7 +201,7 @@ def restore(
     try:
         compose(site, *RUN, "backup", "restore", chosen[-1])
     except subprocess.CalledProcessError:
-        echo("The portal is stopped. Restore another backup, or run `site up --force`.")
+        echo("The portal is stopped. Restore another backup or copy, or run `site up --force`.")
         raise
     site.remember(last_backup="")
     starting.up(site, force=True)

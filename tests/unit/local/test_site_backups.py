@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
+import os
 import shutil
 import ssl
 from datetime import UTC, datetime, timedelta
@@ -240,6 +242,7 @@ def test_the_copy_deletes_nothing_but_backups(file):
 @pytest.mark.parametrize("command", ["backup", "check-backup"])
 def test_a_backup_does_not_recreate_the_running_database(command):
     init(*FLAGS)
+    saved(1)
     commands.main([command])
 
     start, run = calls()[-2:]
@@ -282,3 +285,36 @@ def test_a_new_site_folder_takes_an_old_sites_backup_only_on_request():
         commands.main(restore)
 
     assert commands.main([*restore, "--new-keys"]) == 0
+
+
+def stored(folder, content):
+    """Write a stored file that should hold `good`. Bit rot changes neither size nor time."""
+    name = hashlib.sha256(b"good").hexdigest()
+    file = Path(folder, "objects/sha256", name[:2], name + SUFFIX)
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(content)
+    os.utime(file, (0, 0))
+    return file
+
+
+@pytest.mark.parametrize(("here", "there"), [("g00d", "good"), ("good", "g00d")])
+def test_a_restore_uses_whichever_file_is_intact(restore, here, there):
+    saved(1, "nas")
+    stored("nas", there)
+    file = stored("backups", here)
+    commands.main(restore)
+
+    assert file.read_text() == "good"
+
+
+@pytest.mark.parametrize(("here", "there"), [("g00d", "good"), ("good", "g00d")])
+def test_a_check_repairs_the_copy_and_never_damages_it(here, there, capsys):
+    init(*FLAGS)
+    saved(1)
+    stored("backups", here)
+    file = stored("nas", there)
+    commands.main(["copy-backups", "nas"])
+    commands.main(["check-backup"])
+
+    assert file.read_text() == "good"
+    assert ("is damaged" in capsys.readouterr().out) == (here != "good")

@@ -95,7 +95,7 @@ def test_two_colleagues_answering_one_letter_lose_nothing(
     items = mons.page.locator("#mangler .item")
     expect(items.nth(0)).to_contain_text("Nå: 1. desember 2026")
     mons.press("Send svar")
-    expect(mons.page.get_by_role("alert")).to_contain_text("Legg ved en fil, eller skriv")
+    expect(mons.page.get_by_role("alert")).to_contain_text("Svar på punktet, eller skriv")
     expect(items.nth(0).locator("textarea")).to_have_attribute("aria-invalid", "true")
     items.nth(1).locator("[name$='.value']").fill("-5")
     items.nth(1).locator("textarea").fill("Mons sitt svar")

@@ -216,6 +216,7 @@ audit:
     training: Practice
     transfer: Case transfers
     turn_on: Turn-on
+    is_on: The water is on
     turn_on_missing: No turn-on is ordered
     type_title: Case type
     unchanged_since: Unchanged since

@@ -216,6 +216,7 @@ audit:
     training: Øving
     transfer: Overføring av saker
     turn_on: Påsetting
+    is_on: Vannet er på
     turn_on_missing: Påsetting er ikke bestilt
     type_title: Sakstype
     unchanged_since: Uendret siden

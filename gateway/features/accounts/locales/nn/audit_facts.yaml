@@ -216,6 +216,7 @@ audit:
     training: Øving
     transfer: Overføring av saker
     turn_on: Påsetjing
+    is_on: Vatnet er på
     turn_on_missing: Påsetjing er ikkje bestilt
     type_title: Sakstype
     unchanged_since: Uendra sidan

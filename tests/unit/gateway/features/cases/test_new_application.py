@@ -51,6 +51,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
             "order_kinds": [],
             "orders_first": [],
             "checklist": {"items": []},
+            "water_off": False,
             "turn_on_missing": False,
         },
         actions={},
@@ -59,7 +60,9 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         closed_because="",
         asked_by="",
         may=permissions_of(actor.roles),
-        status_box=StatusBox("neutral", "waiting_on.nobody", f"next.contractor.{status}", False),
+        status_box=StatusBox(
+            "neutral", "waiting_on.nobody", f"next.contractor.{status}", False, False
+        ),
         problem=None,
         typed=None,
     )

@@ -14,10 +14,9 @@ from deploy.local.probes import http_ok, listening
 from deploy.local.processes import HISTORY, PROCESSES, SEED, SERVERS, Process, selected
 from deploy.local.rabbitmq_server import RabbitmqServer
 from deploy.local.settings import Instance, environment
-from deploy.local.supervisor import Supervisor
+from deploy.local.supervisor import READY_TIMEOUT, Supervisor
 
 SERVER_READY_TIMEOUT = 180.0
-READY_TIMEOUT = 180.0
 SEED_TIMEOUT = 300.0
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.local.paths import DataFolder
-from deploy.local.supervisor import ChildStatus
+from deploy.local.supervisor import READY_TIMEOUT, ChildStatus
 
 RESPONSE_TIMEOUT = 60.0
 
@@ -59,7 +59,7 @@ class Control:
         """End the partition of a node."""
         self._request("heal", name=name)
 
-    def wait_ready(self, name: str, within: float = 30.0) -> None:
+    def wait_ready(self, name: str, within: float = READY_TIMEOUT) -> None:
         """Wait until the readiness probe succeeds. Raises Refused after `within` seconds."""
         self._request("wait_ready", name=name, within=within)
 

@@ -16,6 +16,8 @@ from deploy.local.progress import is_working
 
 POLL_SECONDS = 0.1
 MAX_FAILED_STARTS = 4
+READY_TIMEOUT = 180.0
+"""How long a process may take to start or restart, also on a busy machine."""
 MAX_START_SECONDS = 30 * 60.0
 """Seconds after which a process that is busy but never ready counts as stuck."""
 T = TypeVar("T")

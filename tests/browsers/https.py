@@ -57,7 +57,7 @@ def over_https(testbed: Description, folder: Path) -> Iterator[Proxy]:
         database.execute(MOVE, {"now": address, "before": testbed.base_url})
     engine.dispose()
     testbed.control.start("gateway", {"PUBLIC_URL": address})
-    testbed.control.wait_ready("gateway", within=90)
+    testbed.control.wait_ready("gateway")
     command = [sys.executable, "-m", __name__, str(port), str(testbed.port), str(certificate)]
     with subprocess.Popen(command, stdout=subprocess.PIPE) as running:
         try:

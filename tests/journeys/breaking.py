@@ -32,7 +32,7 @@ def without(system: Description, part: str) -> Iterator[None]:
         yield
     finally:
         system.control.start(part)
-        system.control.wait_ready(part, within=90)
+        system.control.wait_ready(part)
 
 
 def wait_for_recovery(system: Description) -> None:
@@ -52,10 +52,10 @@ def dying_once(system: Description, process: str, point: str, flag: Path) -> Ite
     system.control.stop(process)
     flag.touch()
     system.control.start(process, {"FAULT_POINT": f"{point}:{flag}"})
-    system.control.wait_ready(process, within=90)
+    system.control.wait_ready(process)
     yield
     until(lambda: not flag.exists(), within=RECOVERY_SECONDS, what="its death")
-    system.control.wait_ready(process, within=90)
+    system.control.wait_ready(process)
 
 
 @contextmanager
@@ -79,7 +79,7 @@ def dying(
                 system.control.stop(part)
                 done.wait(seconds)
                 system.control.start(part)
-            system.control.wait_ready(part, within=90)
+            system.control.wait_ready(part)
             if pause:
                 done.wait(chance.uniform(0, 2 * pause))
 

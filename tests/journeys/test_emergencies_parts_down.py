@@ -44,7 +44,7 @@ def rested_phone(testbed: Description) -> None:
         database.execute(text(CALLED_EARLIER))
     engine.dispose()
     testbed.control.kill("lifeline")
-    testbed.control.wait_ready("lifeline", within=90)
+    testbed.control.wait_ready("lifeline")
 
 
 def report(visitor: Visitor, marker: str) -> str:
@@ -176,7 +176,7 @@ def test_call_carries_the_details_when_the_gateway_is_down(
         [words] = until(said, within=RECOVERY_SECONDS, what="the ring")
     finally:
         testbed.control.start("gateway")
-        testbed.control.wait_ready("gateway", within=90)
+        testbed.control.wait_ready("gateway")
     assert "Kritisk. Fare: undergraving. Eksempelveien 3101" in words
 
 

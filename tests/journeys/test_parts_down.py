@@ -69,7 +69,7 @@ def test_a_broker_killed_in_the_middle_of_a_case_loses_nothing(
     attach_and_submit(admin, case_id)
 
     testbed.control.kill("rabbitmq")
-    testbed.control.wait_ready("rabbitmq", within=90)
+    testbed.control.wait_ready("rabbitmq")
     until(lambda: works(admin), within=RECOVERY_SECONDS, what="the way to the services")
     until(
         lambda: letters(admin, case_id) == ["receipt"], within=RECOVERY_SECONDS, what="one receipt"

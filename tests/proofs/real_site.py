@@ -62,7 +62,7 @@ class RealSite:
             mail = self.mail.environment() if name == "notify" else {}
             self.testbed.control.start(name, {**self.changes, **mail, **added})
         for name in names:
-            self.testbed.control.wait_ready(name, 180)
+            self.testbed.control.wait_ready(name)
 
 
 @dataclass(frozen=True)
@@ -123,4 +123,4 @@ def _use_compose_conf(testbed: Description) -> None:
     file.chmod(0o644)
     testbed.control.stop("rabbitmq")
     testbed.control.start("rabbitmq", {"RABBITMQ_CONFIG_FILE": str(file)})
-    testbed.control.wait_ready("rabbitmq", 180)
+    testbed.control.wait_ready("rabbitmq")

@@ -35,7 +35,7 @@ def test_calls_and_events_recover_after_the_broker_is_killed(rough: Probe, numbe
     for text in before:
         rough.call(WriteNote(text=text))
     rough.testbed.control.kill("rabbitmq")
-    rough.testbed.control.wait_ready("rabbitmq", within=60)
+    rough.testbed.control.wait_ready("rabbitmq")
     returned = clock.monotonic()
     until(lambda: answers(rough), within=BACK_WITHIN_SECONDS, what="calls")
     left = BACK_WITHIN_SECONDS - (clock.monotonic() - returned)

@@ -55,7 +55,7 @@ def attacked() -> Iterator[Description]:
             }
             testbed.control.stop(name)
             testbed.control.start(name, limits)
-            testbed.control.wait_ready(name, within=90)
+            testbed.control.wait_ready(name)
         yield testbed
 
 

@@ -45,7 +45,7 @@ def system(monkeypatch: pytest.MonkeyPatch) -> Iterator[Description]:
 def restart(system: Description, environment: dict[str, str]) -> None:
     system.control.stop("notify")
     system.control.start("notify", environment)
-    system.control.wait_ready("notify", within=120)
+    system.control.wait_ready("notify")
 
 
 def rows(query: str) -> list[tuple[object, ...]]:

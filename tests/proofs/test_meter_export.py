@@ -94,7 +94,7 @@ def kill_during(testbed, jobs):
         job.result()
         time.sleep(dice.random())
         testbed.control.kill(victim := dice.choice(VICTIMS))
-        testbed.control.wait_ready(victim, within=180)
+        testbed.control.wait_ready(victim)
 
 
 def swapped_in_feed(office):

@@ -42,7 +42,7 @@ def use_provider(testbed: Testbed, issuer: str) -> None:
     control = Control(testbed.data.root)
     control.stop("identity")
     control.start("identity", settings)
-    control.wait_ready("identity", within=60)
+    control.wait_ready("identity")
 
 
 def test_a_caseworker_logs_in_through_an_independent_provider() -> None:

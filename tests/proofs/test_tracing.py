@@ -127,7 +127,7 @@ def test_processes_export_their_spans_when_stopped(
     for process in processes:
         testbed.control.stop(process)
         testbed.control.start(process, {"OTEL_BSP_SCHEDULE_DELAY": "3600000"})
-        testbed.control.wait_ready(process, within=90)
+        testbed.control.wait_ready(process)
     with Visitor(testbed) as visitor:
         body = {"email": "ukjent@rorlegger.example", "password": PASSWORD}
         request_id = visitor.request("POST", "/sessions", json=body).headers["X-Request-Id"]

@@ -126,7 +126,7 @@ class PreparedData:
             sandbox.delete("/api/messages").raise_for_status()
             sandbox.post("/api/faults", json={"target": "all", "mode": "none"}).raise_for_status()
         for process in stale:
-            self._bed.control.wait_ready(process, within=90)
+            self._bed.control.wait_ready(process)
 
     def end_abandoned_jobs(self) -> None:
         """End the delivery attempts of a killed notify, for which `restore` would wait."""

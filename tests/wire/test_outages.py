@@ -65,7 +65,7 @@ def test_broker_outage_fails_calls_fast_and_delays_events(
         )
     finally:
         rough.testbed.control.start("rabbitmq")
-        rough.testbed.control.wait_ready("rabbitmq", within=60)
+        rough.testbed.control.wait_ready("rabbitmq")
     until(lambda: answers(rough), within=30, what="calls")
     until(lambda: effects(rough, "waits") == 1, within=30, what="the waiting event")
     assert "reply_not_sent" not in rough.log(), "the first reply finds its connection dead"
@@ -98,7 +98,7 @@ def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> N
         assert (refusal.value.code, refusal.value.kind) == ("Busy", "unavailable")
     finally:
         rough.testbed.control.start("postgres")
-        rough.testbed.control.wait_ready("postgres", within=60)
+        rough.testbed.control.wait_ready("postgres")
     until(lambda: answers(rough), within=30, what="calls")
     until(lambda: effects(rough, "held") == 1, within=30, what="the held event")
     [(attempts,)] = rough.sql("SELECT attempts FROM inbox WHERE event_id = 'held'")
@@ -120,7 +120,7 @@ def test_a_long_database_outage_leaves_the_events_with_the_broker(rough: Probe) 
             until(lambda: waiting_and_consumers() == (6, 0), what="the consumer's pause")
         finally:
             rough.testbed.control.start("postgres")
-            rough.testbed.control.wait_ready("postgres", within=60)
+            rough.testbed.control.wait_ready("postgres")
     until(lambda: answers(rough), what="calls")
     until(lambda: all(effects(rough, f"night {n}") == 1 for n in range(6)), what="the effects")
 

@@ -30,7 +30,7 @@ def test_rolling_restart_fails_no_request(
             stops.append(clock.monotonic() - began)
             load.upload(firm, load.submit(firm))
             testbed.control.start(name)
-            testbed.control.wait_ready(name, within=90)
+            testbed.control.wait_ready(name)
 
     assert [each.failures for each in load.exchanges if each.failures] == []
     assert assert_each_once(ledgers, load.confirmed, earlier) == 0

@@ -28,8 +28,8 @@ _STORED_FILES = ("--include=/objects/", "--include=/objects/**/", f"--include=/o
 _EXPECTED = ("objects", "????-??-??T??????", "lost+found", "[.@#]*")
 """What an unused destination may hold: an interrupted copy, and a disk's or NAS's own folders."""
 _HASHED = "objects/sha256"
+_REPLACED = ".replaced"
 NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
-CHECK_FAILED = "The newest backup failed its check. Take a new one, and check that."
 _NAME_PARENT = " --from names the folder that holds the dated backups and `objects`."
 _NOT_COPIED = "The backups could not be copied to"
 
@@ -61,20 +61,25 @@ def backup(site: SiteFolder, *arguments: str) -> None:
         site.backup_failure.write_text(failure)
         raise
     site.backup_failure.unlink(missing_ok=True)
+    if site.facts.get("check_failed"):
+        check(site, "")
 
 
 def check(site: SiteFolder, name: str) -> None:
-    """Check a backup. If the newest one fails, `watch` reports it until the next backup.
+    """Check a backup. If the newest one fails, `watch` reports it until one passes.
 
     Afterwards, the intact stored files replace any that differ in the off-host copy.
     """
     _require_backup(site)
+    is_newest = name in ("", site.backup_names[-1])
     try:
         run_tool(site, "check", *name.split())
     except subprocess.CalledProcessError:
-        if name in ("", site.backup_names[-1]):
-            site.backup_failure.write_text(CHECK_FAILED)
+        if is_newest:
+            site.remember(check_failed=True)
         raise
+    if is_newest:
+        site.remember(check_failed=None)
     if (destination := site.facts.get("copy_to")) and _names_at(destination):
         skipped = (f"--exclude={each.name}" for each in _damaged_files(site))
         intact = (*skipped, "--include=/objects/", f"--include=/{_HASHED}/***", "--exclude=*")
@@ -160,7 +165,7 @@ def adopt(site: SiteFolder, saved: Path) -> None:
     if not site.file.exists():
         shutil.copytree(saved, site.root, dirs_exist_ok=True)
         site.backup_failure.unlink(missing_ok=True)
-        site.remember(awaits_restore=True, mirrored_to=None)
+        site.remember(awaits_restore=True, mirrored_to=None, check_failed=None)
     elif not secrets.exists() or secrets.read_bytes() != (saved / secrets.name).read_bytes():
         raise CannotStart(f"{site.root} holds another site. Use an empty folder.")
 
@@ -186,28 +191,42 @@ def restore(
     site.generate()
     site.schedule()
     if source and Path(source) != site.backups:
-        for path in list(_damaged_files(site)):
-            path.unlink()
-        fetch = (*_ONLY_BACKUPS, source, f"{site.backups}/")
-        _rsync("--ignore-existing", *fetch)
-        _rsync("--checksum", f"--exclude=/{_HASHED}", *fetch)
-        site.remember(mirrored_to=source)
+        _fetch(site, source, chosen[-1])
     for path in (site.backups, *site.backups.rglob("*")):
         os.chown(path, USER, USER, follow_symlinks=False)
     starting.build(site)
     compose(site, "stop")
     servers = ["postgres", *({"s3"} - set(left_out(site.settings)))]
     compose(site, "up", "--detach", "--wait", *servers)
+    replaced = list(site.backups.rglob(f"*{_REPLACED}"))
     try:
         compose(site, *RUN, "backup", "restore", chosen[-1])
     except subprocess.CalledProcessError:
+        for path in replaced:
+            path.replace(path.with_suffix(""))
         echo("The portal is stopped. Restore another backup or copy, or run `site up --force`.")
         raise
+    for path in replaced:
+        path.unlink()
     site.remember(last_backup="")
     starting.up(site, force=True)
     echo(f"Restored {chosen[-1]} and started the portal.")
     if not site.facts.get("copy_to"):
         echo(NO_COPY)
+
+
+def _fetch(site: SiteFolder, source: str, name: str) -> None:
+    """Copy what this host lacks, and the source's version of the named backup.
+
+    A differing file is renamed, since only the restore can show which of the two is damaged.
+    """
+    for path in list(_damaged_files(site)):
+        path.unlink()
+    places = (source, f"{site.backups}/")
+    _rsync("--ignore-existing", *_ONLY_BACKUPS, *places)
+    chosen = (f"--exclude=/{_HASHED}", "--include=/objects/***", f"--include=/{name}/***")
+    _rsync("--checksum", "--backup", f"--suffix={_REPLACED}", *chosen, "--exclude=*", *places)
+    site.remember(mirrored_to=source)
 
 
 def _confirm(name: str) -> None:

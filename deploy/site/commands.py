@@ -189,6 +189,8 @@ def main(argv: list[str]) -> int:
             raise CannotStart(f"{site.file} does not exist. {advice}")
         return run(site, chosen, rest)
     except subprocess.CalledProcessError as error:
+        if chosen.command in ("backup", "export") and site.facts.get("set_up"):
+            echo("The site has no data yet. Run `site up` first.")
         return error.returncode
     except PermissionError as error:
         raise CannotStart(f"No access to {error.filename}. Run the command as root.") from None

@@ -20,7 +20,7 @@ from deploy.images.site_size import is_small, left_out
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.processes import SERVICES
-from deploy.site.backups import CHECK_FAILED, NO_COPY
+from deploy.site.backups import NO_COPY
 from deploy.site.compose import docker_output
 from deploy.site.folder import SiteFolder
 
@@ -51,6 +51,8 @@ def watch(site: SiteFolder, *, test_mail: bool) -> int:
         echo("Nothing was checked: the site has not been started, or is starting now.")
         return 0
     problems = dict([*_settings(site), *_backups(site), *_disks(site), *_processes(site)])
+    if site.facts.get("awaits_restore"):
+        problems = {"restore": "The restore has not finished. Run `site restore` again."}
     newest = "".join(site.backup_names[-1:]) or "none yet"
     report = "\n".join(problems.values()) or f"No problems. The newest backup: {newest}."
     echo(report if site.facts.get("copy_to") else f"{report}\n{NO_COPY}")
@@ -73,9 +75,10 @@ def _settings(site: SiteFolder) -> Iterator[Problem]:
 def _backups(site: SiteFolder) -> Iterator[Problem]:
     taken = [Backup(Path(name)).taken_at.timestamp() for name in site.backup_names]
     advice = "Run `./entreprenorportalen site backup` to see why."
+    if site.facts.get("check_failed"):
+        yield "check", "A backup failed its check. `site backup` takes and checks a new one."
     if site.backup_failure.exists():
-        failure = site.backup_failure.read_text()
-        yield "backup", failure if failure == CHECK_FAILED else f"{failure} {advice}"
+        yield "backup", f"{site.backup_failure.read_text()} {advice}"
     elif site.facts.get("last_backup", "") > "".join(site.backup_names[-1:]):
         problem = f"The backup {site.facts['last_backup']} is gone from {site.backups}."
         yield "backup", f"{problem} Mount its disk, or run `site backup`."
@@ -113,10 +116,7 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
         probe = ("python", "-c", _PROBE, *(f"{name}:{port}" for name, port in READY_AT.items()))
         failing = docker_output(site, "compose", "exec", "-T", "gateway", *probe)
         for name in ["gateway"] if failing is None else failing.split():
-            yield (
-                name,
-                f"{name} is not ready. Read `site compose logs {name}`.",
-            )
+            yield name, f"{name} is not ready. Read `site compose logs {name}`."
 
 
 def _mail(settings: Mapping[str, str], subject: str, text: str) -> None:

@@ -318,3 +318,43 @@ def test_a_check_repairs_the_copy_and_never_damages_it(here, there, capsys):
 
     assert file.read_text() == "good"
     assert ("is damaged" in capsys.readouterr().out) == (here != "good")
+
+
+@pytest.mark.parametrize(("fails", "remains"), [("backup restore", "{}"), ("nothing", "other")])
+def test_a_restore_replaces_a_local_dump_only_with_one_that_works(
+    restore, monkeypatch, fails, remains
+):
+    older, newest = saved(2), saved(1)
+    shutil.copytree("backups", "nas")
+    for name in (older, newest):
+        Path("nas", name, "cases.dump").write_text("other")
+    monkeypatch.setenv("FAILS", fails)
+    commands.main(restore)
+
+    assert [x.read_text() for x in sorted(Path("backups").rglob("cases.dump*"))] == ["{}", remains]
+
+
+def test_the_alarm_of_a_failed_check_lasts_until_a_check_passes(mails, monkeypatch):
+    saved(0)
+    monkeypatch.setenv("FAILS", "backup check")
+    commands.main(["check-backup"])
+    commands.main(["backup"])
+    assert commands.main(["watch"]) == 1
+    monkeypatch.delenv("FAILS")
+    commands.main(["check-backup"])
+    assert commands.main(["watch"]) == 0
+
+
+def test_the_alarm_during_an_unfinished_restore_says_to_finish_it(mails):
+    SiteFolder(Path("site")).remember(awaits_restore=True)
+    commands.main(["watch"])
+
+    assert "`site restore` again" in mails[0]
+
+
+def test_a_backup_before_the_first_start_says_to_start_the_site(monkeypatch, capsys):
+    init(*FLAGS)
+    monkeypatch.setenv("FAILS", "backup")
+    commands.main(["backup"])
+
+    assert "Run `site up` first" in capsys.readouterr().out

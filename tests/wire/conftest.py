@@ -20,6 +20,7 @@ from sqlalchemy import create_engine, text
 
 from deploy.local.description import Description
 from deploy.local.ports import assign
+from deploy.local.supervisor import READY_TIMEOUT
 from gateway.platform.rpc import Services
 from services.chassis.clock import now
 from services.chassis.messages import Actor, Envelope, Event, Request
@@ -60,7 +61,7 @@ class Probe:
     def start(self, name: str, **extra: str) -> None:
         """Start `service` or `relay` and wait until it is ready."""
         self.launch(name, **extra)
-        until(lambda: self._answers(name), within=30, what=f"probe {name} ready")
+        until(lambda: self._answers(name), within=READY_TIMEOUT, what=f"probe {name} ready")
 
     def launch(self, name: str, **extra: str) -> None:
         """Start the process without waiting for readiness."""

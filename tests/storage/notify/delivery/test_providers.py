@@ -109,7 +109,7 @@ def test_ringing_call_can_be_cancelled(healed: Outside, number: str, provider: s
     healed.fail("call" if provider == "twilio" else "vonage", "no-answer")
     call = rings.ring(number, "A-7K3M9Q")
     assert isinstance(call, Accepted)
-    until(lambda: status(healed, number) == "ringing", within=5, what="the phone")
+    until(lambda: status(healed, number) == "ringing", what="the phone")
     assert not_its_own.end_ringing(call.provider_id) == NeverSeen()
     assert isinstance(rings.end_ringing(call.provider_id), Accepted)
     assert status(healed, number) == "canceled"

@@ -29,7 +29,6 @@ from services.cases.map_layers import sweeps as map_layers_sweeps
 from services.cases.messages import sweeps as messages_sweeps
 from services.cases.meters.plugin import Meters
 from services.cases.opinions import sweeps as opinions_sweeps
-from services.cases.orders import incident_water
 from services.cases.owners.plugin import Owners
 from services.cases.repair_orders import sweeps as repair_orders_sweeps
 from services.cases.repair_orders.plugin import RepairOrders
@@ -40,7 +39,14 @@ from services.cases.surveys import reactions as surveys
 from services.cases.surveys import sweeps as surveys_sweeps
 from services.cases.surveys.plugin import Surveys
 from services.cases.updates import sweeps as updates_sweeps
-from services.cases.updates.reactions import documents, identity, notify, posting, shielding
+from services.cases.updates.reactions import (
+    documents,
+    identity,
+    incident_water,
+    notify,
+    posting,
+    shielding,
+)
 from services.chassis import housekeeping
 from services.chassis.db import misuse
 from services.chassis.transport import expose_features

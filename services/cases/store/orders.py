@@ -203,11 +203,13 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
         conditions.append(WorkOrder.status.in_(wanted.status))
     if wanted.zone:
         conditions.append(WorkOrder.zone == wanted.zone)
+    if wanted.case_id:
+        conditions.append(WorkOrder.case_id == wanted.case_id)
     at, key = cursors.read_time(wanted.cursor) or (UNPLANNED_AT, "")
     unplanned = [WorkOrder.starts_at.is_(None), WorkOrder.id > key]
     if wanted.water_off:
         conditions.append(_leaves_water_off(work.now))
-    else:
+    elif not wanted.case_id:
         unplanned.append(WorkOrder.status.in_(OPEN))
     timed: list[ColumnElement[bool]] = [WorkOrder.starts_at.is_not(None)]
     if wanted.from_:

@@ -162,9 +162,8 @@ def _times(work: Work, order: ShutOff, notice: PublicNotice, applied: Times) -> 
     """
     # An incident's order can be marked as done long after the time that staff have published.
     is_announced = bool(notice.incident and notice.published_at) and notice.kind == "acute_closure"
-    has_moved = order.starts_at != applied[0] and not (
-        is_announced and order.phase == "off" and notice.followed_at is None
-    )
+    is_start_final = is_announced and order.phase == "off" and notice.followed_at is None
+    has_moved = order.starts_at != applied[0] and not is_start_final
     start = (order.starts_at if has_moved else notice.starts_at) or work.now
     end = order.ends_at if order.ends_at != applied[1] and order.ends_at else notice.ends_at
     if order.ends_at is None and end == applied[1]:

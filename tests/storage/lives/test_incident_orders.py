@@ -7,6 +7,7 @@ import pytest
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.orders import (
     CompleteOrder,
+    GetOrder,
     ListOrders,
     RejectOrder,
     ReopenOrder,
@@ -175,3 +176,21 @@ def test_an_order_leaves_with_its_report_when_that_is_split_off(leak):
 
     assert leak.notice.kind == "acute_closure"
     assert not leak.call(GetIncident(reference=other)).facts.order_id
+
+
+def test_the_shut_off_links_to_the_turn_on_that_the_incident_added(life, leak):
+    Leak(life).turn_on()
+    leak.do(RecordStep, step="turn_on")
+    case = leak.call(GetOrder(order_id=leak.off)).case
+    own = ListOrders(case_id=case.case_id)
+    [on] = [each.order_id for each in leak.call(own).items if each.kind == "turn_on"]
+
+    assert f'href="/bestillinger/{on}"' in life.town.get("staff", f"/bestillinger/{leak.off}").text
+    assert life.call("b", own).items == []
+
+
+def test_the_order_warns_of_a_notice_that_is_ahead_of_it(life):
+    leak, warning = Leak(life, is_done=False), "Stengingen er ikke meldt utført"
+    assert warning in life.town.shown(f"/bestillinger/{leak.off}")
+    leak.call(CompleteOrder(order_id=leak.off))
+    assert warning not in life.town.shown(f"/bestillinger/{leak.off}")

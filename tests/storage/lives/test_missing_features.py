@@ -179,3 +179,16 @@ def test_staff_can_register_an_appeal_although_firms_are_not_offered_its_form(li
     assert life.town.get("staff", f"/ny-sak/KLAGE?sak={life.case.number}").status_code == 200
     life.others.register("KLAGE", 0, followed_case=life.case.number)
     assert life.others.reload(life.case).appeal
+
+
+def test_copying_a_case_whose_type_is_off_says_so_and_lists_the_others(life):
+    life.others.call(SetRules(not_offered=["SAN"]))
+    page = life.town.post("/saker/ny", {"type": "SAN", "copy_of": life.case.case_id}, who="a").text
+
+    assert ("tilbys ikke lenger" in page, "/katalog/RORM" in page) == (True, True)
+
+
+def test_the_paper_form_names_no_price_while_fees_are_off(life):
+    assert "prisen" in life.town.shown("/ny-sak/SAN")
+    life.others.call(SetModules(off=["fees"]))
+    assert "prisen" not in life.town.shown("/ny-sak/SAN")

@@ -73,6 +73,7 @@ async def show_new(
 
 
 @router.post("/saker/ny")
+@on_refusal(show_new)
 async def create_draft(request: Request, caller: Contractor) -> Response:
     """Create a draft and redirect to its first step."""
     form = await read_form(request)

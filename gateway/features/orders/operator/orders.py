@@ -133,10 +133,8 @@ async def show_order(
         caller.call(GetOrder(order_id=order_id)), caller.call(GetOrderRules())
     )
     crews = [crew for crew in rules.crews if crew.zone == order.zone]
-    case = None
-    if order.kind in ("shut_off", "turn_on") and order.case.number:
-        case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
-    placed = case.orders if case else []
+    is_paired = order.kind in ("shut_off", "turn_on")
+    placed = (await or_none(_orders_of_case(caller, order)) if is_paired else None) or []
     is_shut_off = order.kind == "shut_off" and order.status == "done"
     left_off = await all_orders(caller, water_off=True, zone=order.zone) if is_shut_off else []
     return await page(
@@ -154,6 +152,12 @@ async def show_order(
         number_to_call=number_to_call,
         route_url=route_url,
     )
+
+
+async def _orders_of_case(caller: Caller, order: OrderView) -> list[OrderView]:
+    if order.case.number:
+        return (await caller.call(GetCase(case_id=order.case.case_id))).orders
+    return await all_orders(caller, case_id=order.case.case_id)  # staff cannot open a draft
 
 
 MOVES: dict[str, type[OrderAction]] = {

@@ -83,6 +83,8 @@ class ListOrders(Query[Orders]):
     """Whether to list only shut-offs of the last 30 days whose turn-on is not ordered, or is
     postponed.
     """
+    case_id: str = Field(default="", max_length=40)
+    """List only this case's orders, including finished ones that never had a time."""
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=100)
 

@@ -79,9 +79,8 @@ def part_incident(request: PartIncident, work: Work) -> IncidentRow:
     if former := incident.row.part_of:
         incident.row.part_of = None
         incident.note("part", former)
-        if (order_id := whole.facts.get("order_id")) and order_id == incident.row.facts.get(
-            "order_id"
-        ):
+        order_id = incident.row.facts.get("order_id")
+        if order_id and order_id == whole.facts.get("order_id"):
             whole.facts = {**whole.facts, "order_id": ""}
         if whole.state == "water_off" and not water.off_according_to(work.session, whole, work.now):
             whole.state = _logged_state(work, whole.reference)

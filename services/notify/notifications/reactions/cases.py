@@ -181,7 +181,7 @@ def _notify(
 
     def values(language: Language) -> Words:
         common = {
-            "number": event.number or NO_NUMBER,
+            "number": event.number or word("unnumbered", language),
             "type": in_language(event.type_title, language),
             "place": event.place or NO_NUMBER,
             "firm": event.applicant.name,

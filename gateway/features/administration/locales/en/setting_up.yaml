@@ -12,6 +12,7 @@ ready:
       warning: Warning
       failed: Failed
       skipped: Not applicable
+  zones_apart: For questions about a case, letters give its zone's phone and e-mail, if it has any. Change them under Zones.
   contacts_apart: The contact page has its own numbers and addresses. Change them under Contact points.
   point:
     sms: SMS

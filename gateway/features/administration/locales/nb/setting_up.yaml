@@ -12,6 +12,7 @@ ready:
       warning: Advarsel
       failed: Feil
       skipped: Gjelder ikke
+  zones_apart: «Spørsmål om saken» i brevene viser telefonen og e-posten til sonen, hvis den har det. Endre dem under Soner.
   contacts_apart: Kontaktsiden har egne numre og adresser. Endre dem under Kontaktpunkter.
   point:
     sms: SMS

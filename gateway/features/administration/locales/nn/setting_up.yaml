@@ -12,6 +12,7 @@ ready:
       warning: Åtvaring
       failed: Feil
       skipped: Gjeld ikkje
+  zones_apart: «Spørsmål om saka» i breva viser telefonen og e-posten til sona, om ho har det. Endre dei under Soner.
   contacts_apart: Kontaktsida har eigne nummer og adresser. Endre dei under Kontaktpunkt.
   point:
     sms: SMS

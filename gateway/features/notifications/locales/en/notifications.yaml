@@ -5,7 +5,7 @@ notifications:
   how: Non-urgent notifications
   texts: Also send by SMS
   new_work: Email about new work
-  new_work_help: Each new case and firm, and replies on cases without a caseworker, according to your roles.
+  new_work_help: Each new case from a firm, each new firm, and replies on cases without a caseworker, according to your roles.
   gathered: Combine in one email digest
   gathered_help: Sent at 07:00 on working days.
   days_off: No SMS at weekends or on public holidays

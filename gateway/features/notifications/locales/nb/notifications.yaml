@@ -5,7 +5,7 @@ notifications:
   how: Det som kan vente
   texts: Også på SMS
   new_work: E-post om nytt arbeid
-  new_work_help: Hver ny sak, hvert nytt foretak, og svar i saker uten saksbehandler, etter rollene du har.
+  new_work_help: Hver ny sak fra et foretak, hvert nytt foretak, og svar i saker uten saksbehandler, etter rollene du har.
   gathered: Samlet i én e-post
   gathered_help: Klokka 7 på hverdager.
   days_off: Ingen SMS i helger og på helligdager

@@ -5,7 +5,7 @@ notifications:
   how: Det som kan vente
   texts: Òg på SMS
   new_work: E-post om nytt arbeid
-  new_work_help: Kvar ny sak, kvart nytt føretak, og svar i saker utan saksbehandlar, etter rollene du har.
+  new_work_help: Kvar ny sak frå eit føretak, kvart nytt føretak, og svar i saker utan saksbehandlar, etter rollene du har.
   gathered: Samla i éin e-post
   gathered_help: Klokka 7 på kvardagar.
   days_off: Ingen SMS i helger og på heilagdagar

@@ -13,6 +13,7 @@ appeal_step:
 completeness:
   free: The firm submitted this without being asked.
   own_case: "This is a separate case: {kind}, {number}."
+unnumbered: without a number
 see_case: (See the case in the portal.)
 reopened:
   anew: It will be processed again.

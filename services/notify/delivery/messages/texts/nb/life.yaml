@@ -13,6 +13,7 @@ appeal_step:
 completeness:
   free: "Foretaket sendte dette av eget tiltak."
   own_case: "Det er en egen sak: {kind}, {number}."
+unnumbered: uten saksnummer
 see_case: (Se saken i portalen.)
 reopened:
   anew: "Den blir behandlet på nytt."

@@ -13,6 +13,7 @@ appeal_step:
 completeness:
   free: "Føretaket sende dette av eige tiltak."
   own_case: "Det er ei eiga sak: {kind}, {number}."
+unnumbered: utan saksnummer
 see_case: (Sjå saka i portalen.)
 reopened:
   anew: "Ho blir handsama på nytt."

@@ -21,7 +21,7 @@ def on_incident_water_changed(event: IncidentWaterChanged, work: Work) -> None:
     """Mark the orders as done by the person who recorded the step."""
     work = replace(work, actor=work.actor.model_copy(update={"name": event.by}))
     linked = work.session.get(WorkOrder, event.order_id)
-    if linked is None:
+    if linked is None or linked.kind not in {"shut_off", "turn_on"}:
         return
     row = cases.lock_for_event(work.session, linked.case_id, work.actor.utility)
     if row is None:

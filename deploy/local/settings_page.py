@@ -39,11 +39,15 @@ class UndescribedError(Exception):
 def page() -> str:
     """Return the page with its generated part brought up to date."""
     introduction = PAGE.read_text(encoding="utf-8").partition(MARKER)[0]
-    sections = {
+    return introduction + MARKER + tables(settings_classes())
+
+
+def settings_classes() -> dict[str, list[type[BaseSettings]]]:
+    """Return the classes that read the settings, by the title of their section."""
+    return {
         title: [each for each in vars(import_module(module)).values() if _defined(each, module)]
         for module, title in SECTIONS.items()
     }
-    return introduction + MARKER + tables(sections)
 
 
 def tables(sections: dict[str, list[type[BaseSettings]]]) -> str:

@@ -191,6 +191,8 @@ def main(argv: list[str]) -> int:
     except subprocess.CalledProcessError as error:
         if chosen.command in ("backup", "export") and site.facts.get("set_up"):
             echo("The site has no data yet. Run `site up` first.")
+        elif chosen.command == "export":
+            echo("The export is incomplete. Correct the cause above, and export to a new folder.")
         return error.returncode
     except PermissionError as error:
         raise CannotStart(f"No access to {error.filename}. Run the command as root.") from None

@@ -21,6 +21,7 @@ from deploy.images.site_files import write
 from deploy.images.site_settings import TWILIO, read_site
 from deploy.images.trial import USER
 from deploy.local.paths import PRIVATE_MODE, ROOT, DataFolder
+from deploy.site.validation import validate
 
 COMMAND = ROOT / "entreprenorportalen"
 EXAMPLE = ROOT / "deploy" / "images" / "site.example"
@@ -108,6 +109,7 @@ class SiteFolder:
 
     def generate(self) -> None:
         """Write the containers' settings. Existing secrets are reused."""
+        validate(self.file)
         write(self.file, DataFolder(self.root))
         Path(shutil.copy(self.file, f"{self._applied}.new")).replace(self._applied)
 

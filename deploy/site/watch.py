@@ -15,7 +15,7 @@ from pathlib import Path
 from deploy.backup.folder import Backup
 from deploy.images.alarm_mail import IMPLICIT_TLS_PORT, alarm_account
 from deploy.images.site_files import compose_services
-from deploy.images.site_settings import GATEWAY_PORT, METRICS_PORT, read_site
+from deploy.images.site_settings import GATEWAY_PORT, METRICS_PORT
 from deploy.images.site_size import is_small, left_out
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
@@ -23,6 +23,7 @@ from deploy.local.processes import SERVICES
 from deploy.site.backups import NO_COPY
 from deploy.site.compose import docker_output
 from deploy.site.folder import SiteFolder
+from deploy.site.validation import validate
 
 HOUR = 3600
 MAX_BACKUP_AGE, REPEAT_AFTER = 26 * HOUR, 24 * HOUR
@@ -67,7 +68,7 @@ def watch(site: SiteFolder, *, test_mail: bool) -> int:
 
 def _settings(site: SiteFolder) -> Iterator[Problem]:
     try:
-        read_site(site.file)
+        validate(site.file)
     except CannotStart as error:
         yield "settings", f"{error} The earlier settings apply. Correct it, and run `site up`."
 

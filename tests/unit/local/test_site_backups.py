@@ -260,10 +260,23 @@ def test_a_file_that_the_store_has_lost_raises_an_alarm(monkeypatch):
     assert "StoredFileFaulty" in mails[0][1]
 
 
-@pytest.mark.parametrize("line", ["SMTP_PASSWROD=x", "MAIL_CA=/etc/ca.pem"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "SMTP_PASSWROD=x",
+        "MAIL_CA=/etc/ca.pem",
+        "SMTP_PORT=abc",
+        "SMTP_TLS=ssl",
+        "ALARMS_TO=kari",
+        "INBOX={host}",
+        'ALARMS_SMTP={"host": "localhost", "port": 99999}',
+    ],
+)
 def test_a_bad_edit_of_the_settings_is_mailed_and_stops_no_backup(mails, line):
     with Path("site/site.env").open("a") as file:
         file.write(line)
+    with pytest.raises(CannotStart, match=line.partition("=")[0]):
+        commands.main(["up"])
 
     assert (commands.main(["backup"]), commands.main(["watch"])) == (0, 1)
     assert line.partition("=")[0] in mails[0].replace("=\r\n", "")

@@ -11,6 +11,7 @@ import yaml
 from deploy.local.paths import ROOT
 from gateway.features.manual.manual import shipped_manual
 from gateway.settings import gateway_settings
+from gateway.ui.manual.shipped import shipped_chapter
 from services.cases.contract.operations.rules import SetRules
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.modules import MODULES
@@ -37,8 +38,8 @@ PROMISES = {
 }
 """Words with which a text offers each feature."""
 ABOUT_FEATURES = re.compile(
-    r"/(oppsett/(moduler|personvern)|utviklere|nytt|meldinger|ordlyd|hjelp/(ta-i-bruk|feilmeldinger)|kontakt"
-    r"|sporing|drift$|min-side/(personvern|sikkerhet($|/hendelser)))"
+    r"/(oppsett/(moduler|personvern)|utviklere|nytt|ordlyd/|hjelp/(ta-i-bruk|feilmeldinger)|kontakt"
+    r"|sporing|drift$|min-side/sikkerhet($|/hendelser))"
 )
 """Pages that describe the product, or show history or the utility's own text."""
 SECURITY = [f"/min-side/sikkerhet/{each}" for each in ("app", "koder", "passnokler", "passord")]
@@ -192,3 +193,19 @@ def test_the_paper_form_names_no_price_while_fees_are_off(life):
     assert "prisen" in life.town.shown("/ny-sak/SAN")
     life.others.call(SetModules(off=["fees"]))
     assert "prisen" not in life.town.shown("/ny-sak/SAN")
+
+
+@pytest.mark.parametrize(
+    ("feature", "data"),
+    [
+        ("sms", "mobilnummer"),
+        ("staff_cases", "på papir"),
+        ("owner_links", "eieren svarer"),
+        ("repair_orders", "Pålegg"),
+        ("meters", "målerstand"),
+    ],
+)
+def test_the_privacy_statement_lists_a_features_data_only_while_it_is_on(feature, data):
+    on, off = (shipped_chapter("personvern", "nb", frozenset(x)).text for x in ([], [feature]))
+
+    assert (data in on, data in off) == (True, False)

@@ -65,7 +65,8 @@ own_data:
   kept:
     cases: "Cases: messages you wrote and read, what you submitted and saved, and your views."
     documents: "Documents: the files you submitted and opened. The files themselves are stored with the cases."
-    notify: "Messages: SMS messages and emails sent to you, with the address used. Seminar sign-ups and your feedback."
+    notify: "Messages: what was sent to you, with the address used."
+    seminars: Seminar sign-ups and your feedback.
   download: Download
   only_here: The file covers {utility} and this portal. If you have access at other utilities or in the other portal, download your data there too.
   missing: Some data is unavailable

@@ -65,7 +65,8 @@ own_data:
   kept:
     cases: "Saker: meldinger du har skrevet og lest, det du har sendt inn og lagret, og visningene dine."
     documents: "Dokumenter: filene du har sendt inn, og hvilke du har åpnet. Selve filene ligger på sakene."
-    notify: "Meldinger: det som er sendt deg på SMS og e-post, med adressen det gikk til. Påmeldinger til fagdager og det du har sagt om dem."
+    notify: "Meldinger: det som er sendt deg, med adressen det gikk til."
+    seminars: Påmeldinger til fagdager og det du har sagt om dem.
   download: Last ned
   only_here: Filen gjelder {utility} og denne portalen. Har du tilgang hos flere vannverk, eller i den andre portalen, laster du ned der også.
   missing: Noe mangler akkurat nå

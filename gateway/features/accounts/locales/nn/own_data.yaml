@@ -65,7 +65,8 @@ own_data:
   kept:
     cases: "Saker: meldingar du har skrive og lese, det du har sendt inn og lagra, og visingane dine."
     documents: "Dokument: filene du har sendt inn, og kva for nokre du har opna. Sjølve filene ligg på sakene."
-    notify: "Meldingar: det som er sendt deg på SMS og e-post, med adressa det gjekk til. Påmeldingar til fagdagar og det du har sagt om dei."
+    notify: "Meldingar: det som er sendt deg, med adressa det gjekk til."
+    seminars: Påmeldingar til fagdagar og det du har sagt om dei.
   download: Last ned
   only_here: Fila gjeld {utility} og denne portalen. Har du tilgang hos fleire vassverk, eller i den andre portalen, lastar du ned der òg.
   missing: Noko manglar akkurat no

@@ -17,7 +17,7 @@ contacts:
   emergency_words: This number is at the top of every page and in messages to firms. Test it before you save. It can be changed but not removed.
   zones: Shown on the zone's cases.
   public_lead: How to contact {utility}.
-  zone_on_case: The zone's phone number and email address are shown on the case.
+  zone_on_case: The case shows how to reach its zone.
   where:
     emergency: At the top of every page, in error messages and in messages to firms.
     portal_help: At the bottom of every page, at login, in the help pages and in error messages.

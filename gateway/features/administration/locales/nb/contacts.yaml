@@ -17,7 +17,7 @@ contacts:
   emergency_words: Dette nummeret står øverst på alle sider og i meldinger til foretakene. Prøv det før du lagrer. Det kan endres, men aldri fjernes.
   zones: Står på sakene som sonen har.
   public_lead: Slik når du {utility}.
-  zone_on_case: Telefon og e-post til sonen står på saken.
+  zone_on_case: Saken viser hvordan du når sonen.
   where:
     emergency: Øverst på alle sider, i feilmeldinger og i meldinger til foretakene.
     portal_help: Nederst på alle sider, ved innlogging, i hjelpen og i feilmeldinger.

@@ -17,7 +17,7 @@ contacts:
   emergency_words: Dette nummeret står øvst på alle sider og i meldingar til føretaka. Prøv det før du lagrar. Det kan endrast, men aldri fjernast.
   zones: Står på sakene som sona har.
   public_lead: Slik når du {utility}.
-  zone_on_case: Telefon og e-post til sona står på saka.
+  zone_on_case: Saka viser korleis du når sona.
   where:
     emergency: Øvst på alle sider, i feilmeldingar og i meldingar til føretaka.
     portal_help: Nedst på alle sider, ved innlogging, i hjelpa og i feilmeldingar.

@@ -8,7 +8,7 @@ sent_texts:
     orders: "Orders"
     completion: "Documentation and obligations"
     duty: "Duty and incidents"
-    publishing: "News, seminars and public notices"
+    publishing: "Publishing"
     firms: "Firms"
     accounts: "Users and login"
     portal: "Downtime and running the portal"

@@ -8,7 +8,7 @@ sent_texts:
     orders: "Bestillinger"
     completion: "Dokumentasjon og plikter"
     duty: "Vakt og hendelser"
-    publishing: "Nyheter, fagdager og driftsmeldinger"
+    publishing: "Publisering"
     firms: "Foretak"
     accounts: "Brukere og innlogging"
     portal: "Nedetid og drift av portalen"

@@ -8,7 +8,7 @@ sent_texts:
     orders: "Bestillingar"
     completion: "Dokumentasjon og plikter"
     duty: "Vakt og hendingar"
-    publishing: "Nyhende, fagdagar og driftsmeldingar"
+    publishing: "Publisering"
     firms: "Føretak"
     accounts: "Brukarar og innlogging"
     portal: "Nedetid og drift av portalen"

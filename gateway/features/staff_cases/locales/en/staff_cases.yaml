@@ -74,5 +74,5 @@ modules:
     staff_cases: Applications on paper
     repair_orders: Repair orders
   about:
-    staff_cases: Staff register applications that came outside the portal.
+    staff_cases: Staff register applications that came outside the portal, and appeals from owners and neighbours.
     repair_orders: Advance notices and orders to repair.

@@ -74,5 +74,5 @@ modules:
     staff_cases: Søknader på papir
     repair_orders: Pålegg
   about:
-    staff_cases: Ansatte registrerer søknader som kom utenom portalen.
+    staff_cases: Ansatte registrerer søknader som kom utenom portalen, og klager fra eiere og naboer.
     repair_orders: Forhåndsvarsel og pålegg om utbedring.

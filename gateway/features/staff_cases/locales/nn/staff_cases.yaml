@@ -74,5 +74,5 @@ modules:
     staff_cases: Søknader på papir
     repair_orders: Pålegg
   about:
-    staff_cases: Tilsette registrerer søknader som kom utanom portalen.
+    staff_cases: Tilsette registrerer søknader som kom utanom portalen, og klager frå eigarar og naboar.
     repair_orders: Førehandsvarsel og pålegg om utbetring.

@@ -1,7 +1,7 @@
 wording:
   letters: Letters we send
-  letters_lead: Reword decisions and other letters.
-  to_messages: Reword SMS and e-mail
+  letters_lead: Change the wording of decisions and other letters. The list includes those of modules and case types that are off.
+  to_messages: Change the wording of messages
   reworded_in: Reworded in {languages}
   edit: Edit the text in {language}
   fixed: The text cannot be changed, because the message concerns security or on-call duty.

@@ -1,7 +1,7 @@
 wording:
   letters: Brev vi sender
-  letters_lead: Endre ordlyden i vedtak og andre brev.
-  to_messages: Endre ordlyden i SMS og e-post
+  letters_lead: Endre ordlyden i vedtak og andre brev. Listen har også brev for moduler og sakstyper som er slått av.
+  to_messages: Endre ordlyden i meldingene
   reworded_in: Egen tekst på {languages}
   edit: Endre teksten på {language}
   fixed: Teksten kan ikke endres, fordi meldingen gjelder sikkerhet eller vakt.

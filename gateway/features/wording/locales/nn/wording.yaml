@@ -1,7 +1,7 @@
 wording:
   letters: Brev vi sender
-  letters_lead: Endre ordlyden i vedtak og andre brev.
-  to_messages: Endre ordlyden i SMS og e-post
+  letters_lead: Endre ordlyden i vedtak og andre brev. Lista har òg brev for modular og sakstypar som er slått av.
+  to_messages: Endre ordlyden i meldingane
   reworded_in: Eigen tekst på {languages}
   edit: Endre teksten på {language}
   fixed: Teksten kan ikkje endrast, fordi meldinga gjeld tryggleik eller vakt.

@@ -136,6 +136,10 @@ def _decision(form: PostedForm) -> dict[str, Any]:
     }
 
 
+def _final_decision(form: PostedForm) -> dict[str, Any]:
+    return {**_decision(form), "check_reasons": True}
+
+
 def _correction(form: PostedForm) -> dict[str, Any]:
     return {
         **form.texts("text", "reason"),
@@ -198,7 +202,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "foresla": (decisions.ProposeDecision, _decision),
     "avvis-forslag": (decisions.DeclineProposal, _reason),
     "ta-tilbake": (decisions.TakeBackProposal, _nothing),
-    "vedtak": (decisions.DecideCase, _decision),
+    "vedtak": (decisions.DecideCase, _final_decision),
     "rett-vedtak": (corrected_decisions.CorrectDecision, _correction),
     "uttalelse": (decisions.AnswerStatement, _statement),
     "forleng": (endings.ExtendCase, _extension),

@@ -8,6 +8,7 @@ from typing import Any
 
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import Values
+from services.cases.contract.types.case import asks_for_dispensation
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.enums import Texts
 from services.chassis.i18n import LANGUAGES, Language, show_date, show_number
@@ -16,6 +17,7 @@ from services.chassis.norway import Property, format_orgnr, show_phone
 YES: Texts = {"nb": "Ja", "nn": "Ja", "en": "Yes"}
 NO: Texts = {"nb": "Nei", "nn": "Nei", "en": "No"}
 _TECHNICAL_TYPES = frozenset({"number", "choice", "choices", "rows"})
+_DETAIL_SUFFIXES = ("meter_number", "_other")
 _COMMON_STEPS = frozenset({"property", "parties", "attachments"})
 
 
@@ -46,22 +48,23 @@ def answers_for_receipt(
 def technical_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, Texts]]:
     """Return the label and value of the answers that specify the work, without its descriptions.
 
-    Dates are included only for a temporary permit: its start, and what obligations count from.
+    Where work follows, dates are only plans, except the period that obligations count from.
+    Any other permit, such as a dispensation, is defined by its dates and short texts.
     """
-    duties = case_type.definition.work.duties if case_type.definition.work else []
-    ends = {each.counted_from for each in duties} & values.keys()
-    period = {*ends, "planned_start"} if ends else set()
+    work = case_type.definition.work
+    types = _TECHNICAL_TYPES if work else _TECHNICAL_TYPES | {"date", "text"}
+    ends = {each.counted_from for each in (work.duties if work else [])} & values.keys()
+    names = {*ends, "planned_start"} if ends else set()
+    if asks_for_dispensation(values):
+        names |= {"needs_dispensation", "dispensation_rule"}
     steps = (each for each in case_type.definition.steps if each.key not in _COMMON_STEPS)
     return [
         (field.label, {x: format_answer(field, values[field.name], {}, x) for x in LANGUAGES})
         for step in steps
         for field in step.fields
         if field.name in values
-        and (
-            field.type in _TECHNICAL_TYPES
-            or field.name in period
-            or field.name.endswith("meter_number")
-        )
+        and field.name != "own_reference"  # it is in the letter's head
+        and (field.type in types or field.name in names or field.name.endswith(_DETAIL_SUFFIXES))
     ]
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.contract.errors import ConditionsMissing
-from services.cases.contract.types.decisions import DecisionView
+from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.chassis.messages import FieldError, InvalidRequest
 
 
@@ -22,6 +22,13 @@ def ensure_legal_basis(outcome: str, legal_basis: str) -> None:
     """Raise InvalidRequest for a refusal that names no rule (forvaltningsloven section 25)."""
     if outcome == "refused" and not legal_basis:
         raise InvalidRequest(errors=[FieldError(field="legal_basis", code="legal_basis_required")])
+
+
+def ensure_reasons_fit(proposal: ProposalView, decision: DecisionView) -> None:
+    """Raise InvalidRequest if a decision reverses the proposal but retains its reasons."""
+    is_reversed = (proposal.outcome == "refused") != (decision.outcome == "refused")
+    if is_reversed and proposal.text.split() == decision.text.split():
+        raise InvalidRequest(errors=[FieldError(field="text", code="reasons_unchanged")])
 
 
 def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:

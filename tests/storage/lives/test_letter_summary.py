@@ -6,6 +6,7 @@ import json
 
 import pytest
 
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
     DeliverCompletion,
@@ -181,3 +182,41 @@ def test_both_sides_see_a_completion_date_from_before_the_approval(life, day, wa
         page = life.town.shown(f"/saker/{life.town.case_id}", who)
         assert "Arbeidet er meldt utført" in page
         assert ("Det er før vedtaket" in page) is warns
+
+
+DISPENSATION = {"needs_dispensation": True, "dispensation_reason": "Fjell i grøfta"}
+
+
+@pytest.mark.parametrize(
+    ("code", "answers", "stated"),
+    [
+        (
+            "VANNPOST",
+            {"planned_start": "2027-02-01", "planned_end": "2027-03-01"},
+            "Fra og med 1. februar 2027 Til og med 1. mars 2027",
+        ),
+        ("DISP", {"rule": "Punkt 5.4"}, "Punkt 5.4"),
+        ("DISP", {"lasting": "temporary", "until": "2027-03-01"}, "Til og med 1. mars 2027"),
+        ("RORM", {**DISPENSATION, "dispensation_rule": "Punkt 5.4"}, "Punkt 5.4"),
+    ],
+)
+def test_a_permit_states_its_limits(life, code, answers, stated):
+    if code == "DISP":
+        answers = {**answers, "followed_case": life.case.number}
+    on = {"case_id": life.town.submit(code, **answers).case_id}
+    life.others.call(AssignCase(**on))
+    life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    life.others.call(DecideCase(**on), "approver")
+
+    assert stated in life.town.letter(on["case_id"], "decision")
+
+
+def test_a_refusal_does_not_get_the_reasons_of_a_proposed_approval(life):
+    on = {"case_id": life.town.submit("SAN").case_id}
+    life.others.call(AssignCase(**on))
+    life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    refusal = {**on, "outcome": "refused", "check_reasons": True}
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        life.others.call(DecideCase(**refusal, text="I orden"), "approver")
+
+    assert life.others.call(DecideCase(**refusal, text="For grunt"), "approver").status == "refused"

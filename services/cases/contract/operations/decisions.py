@@ -73,6 +73,8 @@ class DecideCase(Judgement, ConfirmsObjections):
     """Defaults to the proposal's if the outcome is the same, and then as in `ProposeDecision`."""
     sure: bool = False
     """Confirms the decision although a question from the firm is unanswered."""
+    check_reasons: bool = False
+    """Require new reasons if an approval is changed to a refusal, or the reverse."""
 
 
 class PreviewDecision(Query[DecisionRecorded]):

@@ -32,7 +32,11 @@ from services.cases.contract.operations.decisions import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.decisions import DecisionView, ProposalView, ReturnedView
 from services.cases.contract.types.parties import PersonRef
-from services.cases.decisions.rules import ensure_conditions_fit, ensure_legal_basis
+from services.cases.decisions.rules import (
+    ensure_conditions_fit,
+    ensure_legal_basis,
+    ensure_reasons_fit,
+)
 from services.cases.domain.deadlines import appeal_until, lapses_at
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.store import absences
@@ -144,6 +148,8 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     decision = _decision(case, request)
     outcome = decision.outcome
     ensure_conditions_fit(outcome, decision.all_conditions)
+    if request.check_reasons and row.proposal:
+        ensure_reasons_fit(row.proposal, decision)
     case.apply("decide", outcome=outcome, facts={"outcome": outcome})
     if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
         work.record("decided_alone", chain=f"case:{row.id}", facts={"outcome": outcome})

@@ -64,6 +64,7 @@ field:
   somebody_comes: The firm has ordered work that is not done. Closing the case cancels it. Wait if they still need it.
   not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
   document_not_sent: The document that the applicant asks for has not been added to the case.
+  reasons_unchanged: You have reversed the outcome, but the reasons are still the proposal's. Rewrite them.
   dispensation_open: The notice applies for an exemption, which only a decision can settle.
   work_not_done: The work is approved but has not been reported as complete. The applicant will not be able to order or submit anything else on this case.
   nobody_decides: You are the only approver, and you cannot approve your own proposal. Ask a colleague to propose the decision.

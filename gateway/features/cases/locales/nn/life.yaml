@@ -64,6 +64,7 @@ field:
   somebody_comes: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst når saka blir avslutta. Vent dersom dei framleis treng det.
   not_in_order: Grøfta var ikkje i orden sist vi såg på ho, og ingen ny synfaring er bestilt.
   document_not_sent: Dokumentet som søkjaren ber om, er ikkje lagt i saka.
+  reasons_unchanged: Du har snudd utfallet, men grunngivinga er den same som i forslaget. Skriv ho om.
   dispensation_open: Meldinga har ein søknad om dispensasjon. Han blir ikkje avgjord utan eit vedtak.
   work_not_done: Arbeidet er godkjent, men ikkje meldt ferdig. Søkjaren kan ikkje bestille eller levere noko meir i saka.
   nobody_decides: Ingen andre enn du kan fatte vedtak, og ingen avgjer sitt eige forslag. La ein kollega foreslå.

@@ -34,6 +34,8 @@ class Receipt(Message):
     """False while notify is unavailable."""
     work_state: str | None = None
     """What the crew is doing, between the acknowledgement and the closing."""
+    water_left_off: bool = False
+    """Whether the water is still off after the closing."""
     cause: str | None = None
     """The cause that a closed incident was found to have."""
     photos_refused: int = 0
@@ -92,6 +94,7 @@ async def read_receipt(spool: Spool, services: Services, reference: str, secret:
         resolved_at=progress.resolved_at,
         up_to_date=True,
         work_state=None if progress.work_state in _NO_CREW else progress.work_state,
+        water_left_off=progress.water_left_off,
         cause=None if progress.cause in _NOT_SHOWN else progress.cause,
         photos_refused=progress.photos_refused,
     )

@@ -184,6 +184,10 @@ def closed_notice(event: completion.NoticeAccepted, language: Language) -> Words
     return {"reason": remark, "duties": "\n".join(remaining), **letter}
 
 
+def _is_off_again(event: orders.OrderReopened) -> bool:
+    return event.order.kind == "turn_on" and any(each.phase == "off" for each in event.outages)
+
+
 WORK_NOTIFICATIONS = (
     Notification(
         completion.NoticeAccepted,
@@ -376,7 +380,10 @@ WORK_NOTIFICATIONS = (
         "order_reopened",
         orderer,
         order_with_reason,
-        when=lambda event: event.order.kind != "inspection",
+        when=lambda event: event.order.kind != "inspection" and not _is_off_again(event),
+    ),
+    Notification(
+        orders.OrderReopened, "turn_on_reopened", orderer, order_with_reason, when=_is_off_again
     ),
     Notification(
         orders.OrderReopened,

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from gateway.emergency.receipt import secret_of
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.orders import (
     CompleteOrder,
@@ -194,3 +195,19 @@ def test_the_order_warns_of_a_notice_that_is_ahead_of_it(life):
     assert warning in life.town.shown(f"/bestillinger/{leak.off}")
     leak.call(CompleteOrder(order_id=leak.off))
     assert warning not in life.town.shown(f"/bestillinger/{leak.off}")
+
+
+def test_a_second_shut_off_is_not_called_a_mistake(life, leak):
+    for step in ("turn_on", "shut_off"):
+        leak.do(RecordStep, step=step)
+
+    sent = "SELECT DISTINCT message FROM delivery WHERE message ~ 'reopened'"
+    assert life.town.portal.sql("notify", sent) == [("turn_on_reopened",)]
+
+
+def test_the_reporter_sees_that_the_water_is_left_off_until_it_is_on(life, leak):
+    leak.do(ResolveIncident, note="Venter på deler", water="stays_off")
+    receipt = f"/akutt/{leak.reference}/{secret_of(leak.reference)}"
+    assert "Vannet er fortsatt stengt" in life.town.shown(receipt, "")
+    leak.do(RecordWaterOn)
+    assert "Vannet er fortsatt stengt" not in life.town.shown(receipt, "")

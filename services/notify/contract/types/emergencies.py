@@ -106,6 +106,8 @@ class ReportProgress(Message):
     """The hash of the reporter's network, as in `EmergencyReport.source`."""
     work_state: str | None = None
     """The `IncidentState` of the incident."""
+    water_left_off: bool = False
+    """Whether the incident is closed, and its log says that the water is still off."""
     cause: str | None = None
     photos_refused: int = 0
     """The number of the reporter's photos that failed inspection and are hidden from the duty

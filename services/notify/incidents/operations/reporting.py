@@ -18,6 +18,7 @@ from services.notify.contract.operations.reporting import (
 from services.notify.contract.references import new_reference
 from services.notify.contract.types.emergencies import EmergencyReport, ReportProgress
 from services.notify.contract.types.incidents import IncidentRow
+from services.notify.incidents import water
 from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, note_first_page, page_first
@@ -98,6 +99,8 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
         acknowledged_at=handled.acknowledged_at,
         resolved_at=handled.resolved_at,
         work_state=handled.state,
+        water_left_off=handled.state == "resolved"
+        and water.off_according_to(work.session, handled, work.now) == "log",
         cause=handled.cause,
         utility=reported.utility,
         source=reported.source,

@@ -134,6 +134,7 @@ sent_message:
   documentation_overdue: Notice of missing documentation
   order_moved: Order rescheduled
   turn_on_missing: Water is off
+  turn_on_reopened: Turn-on reopened
   turn_on_rejected: Water is still off
   order_wasted: Wasted trip
   order_done: Ordered work completed

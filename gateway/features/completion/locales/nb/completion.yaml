@@ -134,6 +134,7 @@ sent_message:
   documentation_overdue: Varsel om at dokumentasjon mangler
   order_moved: Bestilling har fått ny tid
   turn_on_missing: Vannet er stengt
+  turn_on_reopened: Påsetting åpnet igjen
   turn_on_rejected: Vannet er fortsatt stengt
   order_wasted: Bomtur
   order_done: Bestilt arbeid er utført

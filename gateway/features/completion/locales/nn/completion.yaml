@@ -134,6 +134,7 @@ sent_message:
   documentation_overdue: Varsel om at dokumentasjon manglar
   order_moved: Bestilling har fått ny tid
   turn_on_missing: Vatnet er stengt
+  turn_on_reopened: Påsetjing opna att
   turn_on_rejected: Vatnet er framleis stengt
   order_wasted: Bomtur
   order_done: Bestilt arbeid er utført

@@ -29,6 +29,8 @@ incidents:
   resolve_which: Incidents to close
   left_off: "The water is still off"
   left_off_since: "Left off when incident {reference} was closed on {when}"
+  water_on_confirm: "Yes, the water is on"
+  water_on_help: "If the incident has an urgent order, its turn-on is marked as done and the order's public notice is updated at once."
   water_on_again: "The water is back on"
 incident:
   test: Test

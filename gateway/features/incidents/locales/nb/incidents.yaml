@@ -29,6 +29,8 @@ incidents:
   resolve_which: Hvilke?
   left_off: "Vannet er fortsatt stengt"
   left_off_since: "Ble stående stengt da hendelse {reference} ble lukket {when}"
+  water_on_confirm: "Ja, vannet er på"
+  water_on_help: "Har hendelsen et hasteoppdrag, meldes påsettingen utført, og driftsmeldingen for oppdraget oppdateres med en gang."
   water_on_again: "Vannet er på igjen"
 incident:
   test: Prøve

@@ -29,6 +29,8 @@ incidents:
   resolve_which: Kva for nokre?
   left_off: "Vatnet er framleis stengt"
   left_off_since: "Vart ståande stengt då hending {reference} vart lukka {when}"
+  water_on_confirm: "Ja, vatnet er på"
+  water_on_help: "Har hendinga eit hasteoppdrag, blir påsetjinga meld utført, og driftsmeldinga for oppdraget blir oppdatert med ein gong."
   water_on_again: "Vatnet er på att"
 incident:
   test: Prøve

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import Any
 
 from pydantic import ValidationError
 from pydantic_settings import BaseSettings, EnvSettingsSource, SettingsError
@@ -35,7 +36,8 @@ def validate(path: Path) -> None:
 
 def _problems(model: type[BaseSettings], site: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     """Yield each rejected setting with the reason. The generated settings are not known here."""
-    source, values = EnvSettingsSource(model), {}
+    source = EnvSettingsSource(model)
+    values: dict[str, Any] = {}
     for name in model.model_fields:
         if text := site.get(name.upper()):
             source.env_vars = {name: text}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.cases.contract.errors import ConditionsMissing
 from services.cases.contract.types.decisions import DecisionView, ProposalView
+from services.cases.domain.transitions.base import APPROVED
 from services.chassis.messages import FieldError, InvalidRequest
 
 
@@ -26,7 +27,7 @@ def ensure_legal_basis(outcome: str, legal_basis: str) -> None:
 
 def ensure_reasons_fit(proposal: ProposalView, decision: DecisionView) -> None:
     """Raise InvalidRequest if a decision reverses the proposal but retains its reasons."""
-    is_reversed = (proposal.outcome == "refused") != (decision.outcome == "refused")
+    is_reversed = (proposal.outcome in APPROVED) != (decision.outcome in APPROVED)
     if is_reversed and proposal.text.split() == decision.text.split():
         raise InvalidRequest(errors=[FieldError(field="text", code="reasons_unchanged")])
 

@@ -6,7 +6,6 @@ import json
 
 import pytest
 
-from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
     DeliverCompletion,
@@ -212,11 +211,12 @@ def test_a_permit_states_its_limits(life, code, answers, stated):
 
 
 def test_a_refusal_does_not_get_the_reasons_of_a_proposed_approval(life):
-    on = {"case_id": life.town.submit("SAN").case_id}
+    on = {"case_id": life.town.submit("RORM").case_id}
     life.others.call(AssignCase(**on))
     life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
-    refusal = {**on, "outcome": "refused", "check_reasons": True}
-    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
-        life.others.call(DecideCase(**refusal, text="I orden"), "approver")
+    path, refusal = f"/saker/{on['case_id']}/vedtak", {"outcome": "refused", "legal_basis": "§ 3"}
+    page = life.town.post(path, {**refusal, "text": "I orden"}, who="approver")
+    assert "Du har snudd utfallet" in page.text
 
-    assert life.others.call(DecideCase(**refusal, text="For grunt"), "approver").status == "refused"
+    life.town.post(path, {**refusal, "text": "For grunt"}, who="approver")
+    assert "For grunt" in life.town.letter(on["case_id"], "decision")

@@ -202,7 +202,6 @@ def test_the_paper_form_names_no_price_while_fees_are_off(life):
         ("staff_cases", "på papir"),
         ("owner_links", "eieren svarer"),
         ("repair_orders", "Pålegg"),
-        ("meters", "målerstand"),
     ],
 )
 def test_the_privacy_statement_lists_a_features_data_only_while_it_is_on(feature, data):

@@ -103,7 +103,7 @@ class Town:
     def post(self, path, fields, files=None, who="staff"):
         """Send a form or bytes, with the background work after each call that it makes."""
         config, secret = gateway_settings(), self._secret(who)
-        origin = config.operator_url if who == "staff" else config.public_url
+        origin = config.operator_url if who in ("staff", "approver") else config.public_url
         headers = {"Cookie": f"__Host-session={secret}", "Origin": origin}
         if isinstance(fields, bytes):
             headers |= {"X-CSRF-Token": csrf_token(secret), "Idempotency-Key": seeded.identifier()}

@@ -74,7 +74,7 @@ class DecideCase(Judgement, ConfirmsObjections):
     sure: bool = False
     """Confirms the decision although a question from the firm is unanswered."""
     check_reasons: bool = False
-    """Require new reasons if an approval is changed to a refusal, or the reverse."""
+    """Require new reasons if an approval is changed to a refusal or dismissal, or the reverse."""
 
 
 class PreviewDecision(Query[DecisionRecorded]):

@@ -81,6 +81,7 @@ catalogue:
   class:
     appeal: Appeal
 life:
+  accept_anyway: Accept the notice anyway
   close_anyway: Close the case anyway
   sure: The time is correct
   received: Received

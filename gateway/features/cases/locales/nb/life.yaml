@@ -81,6 +81,7 @@ catalogue:
   class:
     appeal: Klage
 life:
+  accept_anyway: Ta til etterretning likevel
   close_anyway: Avslutt saken likevel
   sure: Tiden er riktig
   received: Mottatt

@@ -59,6 +59,10 @@ def engine(without=()):
         }
         try:
             yield place, environment
+        except BaseException as failure:
+            for report in (["ps", "--all"], ["logs", "--tail=40"]):
+                failure.add_note(compose(environment, *report).stdout)
+            raise
         finally:
             remove_everything(environment)
 

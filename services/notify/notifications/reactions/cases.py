@@ -47,16 +47,18 @@ from services.notify.notifications.case_events import (
     firm,
     recipients_of_new_case,
 )
+from services.notify.notifications.completion_events import COMPLETION_NOTIFICATIONS
+from services.notify.notifications.order_events import ORDER_NOTIFICATIONS, orderer, zone
 from services.notify.notifications.owner_events import OWNER_NOTIFICATIONS, send_owner_link
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
-from services.notify.notifications.work_events import WORK_NOTIFICATIONS, orderer, zone
 from services.notify.privacy.personal_data import UNDER_WAY
 from services.notify.publishing.shut_offs import follow_order
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
 for _notification in (
     *NOTIFICATIONS,
-    *WORK_NOTIFICATIONS,
+    *COMPLETION_NOTIFICATIONS,
+    *ORDER_NOTIFICATIONS,
     *REQUEST_NOTIFICATIONS,
     *OWNER_NOTIFICATIONS,
 ):

@@ -348,7 +348,7 @@ services:
     depends_on:
       postgres: { condition: service_healthy }
 
-  # docker compose run --rm follow VA-2026-000001
+  # docker compose run --rm --no-deps follow VA-2026-000001
   follow:
     <<: *tool
     build: { context: .., dockerfile: deploy/images/Containerfile, target: tools }

@@ -124,7 +124,7 @@ def test_a_small_site_decides_a_case_and_is_restored_on_a_new_host():
         assert compose(environment, "exec", "proxy", "grep", "^fd", "/proc/net/if_inet6").stdout
         page = ("exec", "proxy", "grep", "-rl", "+4755500098", "/srv/lifeline/outage")
         until(lambda: compose(environment, *page).stdout, within=120, what="the error page")
-        assert "no such case" in typed.run(f"{SITE} compose run --rm -v")
+        assert "no such case" in typed.run(f"{SITE} compose run --rm --no-deps -v")
         export = [ROOT / "entreprenorportalen", "site", "export", place / "export"]
         subprocess.run(export, env=environment, check=True)
         assert own["VA-2026-000001"] in (place / "export" / "cases.jsonl").read_text()
@@ -145,7 +145,9 @@ def test_a_small_site_decides_a_case_and_is_restored_on_a_new_host():
         restored = typed.run(f"{SITE} restore --from")
         assert "0 differences" in restored
         assert "invitasjon" not in restored
-        assert "decided_alone" in typed.run(f"{SITE} compose run --rm follow")
+        traced = typed.run(f"{SITE} compose run --rm --no-deps follow")
+        assert "decided_alone" in traced
+        assert "Recreate" not in traced
         ready = "from urllib.request import urlopen; print(urlopen('http://cases:9090/readyz'))"
         probe = ("exec", "gateway", "python", "-c", ready)
         until(lambda: compose(environment, *probe).stdout, within=120, what="the restored portal")

@@ -23,6 +23,8 @@ from tests.support.runs import results_folder
 
 FOLDER = "REACH_FOLDER"
 """The environment variable that names the folder for coverage files, one per process."""
+STATED_PERIODS = "tests/architecture/test_periods.py"
+"""Reads constants without running a line, so coverage does not find it."""
 _MEASURING = pytest.StashKey[Coverage]()
 
 
@@ -91,7 +93,8 @@ def find_tests(folder: Path, fault: Fault) -> list[str]:
     def likelihood(test: str) -> tuple[bool, int, str]:
         return topic in test, sum(test in tests for tests in by_line.values()), test
 
-    return sorted(found - {""}, key=likelihood, reverse=True)
+    constants = [] if fault.is_in_function else [STATED_PERIODS]
+    return constants + sorted(found - {""}, key=likelihood, reverse=True)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import ast
 import json
 import os
 import shutil
@@ -23,8 +24,11 @@ from tests.support.runs import results_folder
 
 FOLDER = "REACH_FOLDER"
 """The environment variable that names the folder for coverage files, one per process."""
-STATED_PERIODS = "tests/architecture/test_periods.py"
-"""Reads constants without running a line, so coverage does not find it."""
+STATIC_CHECKS = {
+    "timedelta": "tests/architecture/test_periods.py",
+    "with_for_update": "tests/architecture/test_locks.py",
+}
+"""Tests that read code without running it, so that coverage does not find them."""
 _MEASURING = pytest.StashKey[Coverage]()
 
 
@@ -93,8 +97,8 @@ def find_tests(folder: Path, fault: Fault) -> list[str]:
     def likelihood(test: str) -> tuple[bool, int, str]:
         return topic in test, sum(test in tests for tests in by_line.values()), test
 
-    constants = [] if fault.is_in_function else [STATED_PERIODS]
-    return constants + sorted(found - {""}, key=likelihood, reverse=True)
+    static = [test for word, test in STATIC_CHECKS.items() if word in ast.unparse(fault.node)]
+    return static + sorted(found - {""}, key=likelihood, reverse=True)
 
 
 if __name__ == "__main__":

@@ -120,6 +120,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         case.emit(MeterWorkReported, record=record)
     elif allowed.is_doubted or (allowed.is_waiting and job and not job.is_waiting):
         case.note("confirm_meter_work", {}, internal=True)
+        case.work.record("meter_work_confirmed", chain=f"case:{row.id}", facts={})
 
 
 def _settle(case: LockedCase, job: MeterJob, *, is_changed: bool, sure: bool) -> None:

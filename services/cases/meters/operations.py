@@ -176,6 +176,7 @@ def dismiss_meter_job(request: DismissMeterJob, work: Work) -> CaseView:
         billing.set_line(work, case.row, job, None)
     job.is_waiting = False
     case.note("dismiss_meter_job", {}, internal=True)
+    work.record("meter_job_dismissed", chain=f"case:{case.row.id}", facts={})
     return case.view()
 
 

@@ -166,6 +166,8 @@ class Account:
         staff.delete_waiting_phone_releases(self.work.session, person.person_id)
         self.end_access("credentials_changed")
         if old is None:
+            facts = {"person_id": person.person_id, "checked": checked}
+            self.work.record("phone_released", chain=f"person:{person.person_id}", facts=facts)
             if had_app:
                 self.notify_owner(FactorChanged, change="totp_removed", name="")
             return

@@ -208,8 +208,17 @@ def test_after_a_successful_appeal_the_case_is_not_cancelled_nor_its_new_decisio
         others.call(ReopenCase(case_id=won.case_id, reason="Feil"), "approver")
 
 
-@pytest.mark.parametrize(("has_won", "status"), [(False, "appealed"), (True, "in_progress")])
-def test_an_appeal_that_never_reached_its_decision_is_listed_and_linked(life, has_won, status):
+@pytest.mark.parametrize(
+    ("has_won", "is_settled", "status"),
+    [
+        (False, False, "appealed"),
+        (True, False, "in_progress"),
+        (True, True, "approved_with_conditions"),
+    ],
+)
+def test_an_appeal_that_never_reached_its_decision_is_listed_and_linked(
+    life, has_won, is_settled, status
+):
     others = life.others
     life.approve()
     own_case = others.register("KLAGE", ago=0)
@@ -223,7 +232,7 @@ def test_an_appeal_that_never_reached_its_decision_is_listed_and_linked(life, ha
 
     assert own_case.number in life.town.shown("/klager-uten-vedtak")
     assert "Klager som ikke er knyttet til vedtaket 1" in life.town.shown("/?vis=alle")
-    others.call(LinkAppeal(case_id=own_case.case_id), "approver")
+    others.call(LinkAppeal(case_id=own_case.case_id, settled_elsewhere=is_settled), "approver")
     assert others.reload(life.case).status == status
     assert life.call("staff", ListUnlinkedAppeals()).items == []
 

@@ -45,6 +45,7 @@ def link_appeal(request: LinkAppeal, work: Work) -> CaseView:
         raise ActionNotOpen(action="link_appeal", status=row.status, reason="status")
     if request.settled_elsewhere:
         case.note("settle_unlinked_appeal", {})
+        work.record("appeal_settled_elsewhere", chain=f"case:{row.id}", facts={})
         return case.view()
     decided = lock_followed_case(case)
     if decided is None or not contests(row, decided):

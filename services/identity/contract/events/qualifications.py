@@ -31,6 +31,12 @@ class QualificationStated(QualificationEvent):
     audit_only: ClassVar[bool] = True
 
 
+class QualificationDeleted(QualificationEvent):
+    """A firm deleted one of its qualifications."""
+
+    audit_only: ClassVar[bool] = True
+
+
 class QualificationDecided(QualificationEvent):
     """The registrar verified or refused a qualification."""
 

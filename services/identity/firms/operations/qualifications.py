@@ -9,6 +9,7 @@ from services.identity.catalogue.trades import qualification_type, title_of
 from services.identity.contract.errors import QualificationNotOpen
 from services.identity.contract.events.qualifications import (
     QualificationDecided,
+    QualificationDeleted,
     QualificationStated,
 )
 from services.identity.contract.operations.qualifications import (
@@ -88,6 +89,7 @@ def drop_qualification(request: DropQualification, work: Work) -> Nothing:
     row, _ = qualifications.lock(
         work.session, request.qualification_id, known.utility, known.firm_id
     )
+    work.emit(qualification_event(QualificationDeleted, row, known), utility=known.utility)
     work.session.delete(row)
     return Nothing()
 

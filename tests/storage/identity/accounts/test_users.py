@@ -381,3 +381,9 @@ def test_releasing_a_phone_ends_logins_without_a_mobile_number(
     enrolment = BeginMobileEnrolment(attempt=attempt, mobile="+4799900055", proof=driver.link(PER))
     driver.request(ReleasePhone(person_id=per, checked=CHECKED), nora)
     assert isinstance(driver.refused(enrolment), LoginExpired)
+
+
+def test_the_identity_check_is_recorded_for_a_user_without_a_mobile_number(driver, nora):
+    ola = driver.person("ola@muffe.example", mobile=None)
+    driver.request(ReleasePhone(person_id=ola, checked=CHECKED), nora)
+    assert driver.recorded("phone_released") == [{"person_id": ola, "checked": CHECKED}]

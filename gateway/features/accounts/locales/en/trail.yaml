@@ -196,6 +196,7 @@ trail:
     provider_access_ended: Single sign-on access ended
     provider_vouched: Logged in with single sign-on
     qualification_decided: Qualification reviewed
+    qualification_deleted: Qualification deleted
     qualification_ending: Qualification expires soon
     qualification_stated: Qualification added
     recovery_code_used: Recovery code used
@@ -221,6 +222,9 @@ trail:
     deemed_grant_warned: Warning of the six-week deadline
     meter_looked_up: Meter looked up
     meter_corrected: Meter corrected
+    appeal_settled_elsewhere: Appeal settled in another way
+    meter_job_dismissed: Meter job left out of billing
+    meter_work_confirmed: Meter details checked
     meter_fact_withdrawn: Entry about a meter deleted
     meter_work_reported: Meter number or reading reported
     meter_swaps_exported: Meter swaps exported

@@ -196,6 +196,7 @@ trail:
     provider_access_ended: Tilgang fra vannverkets innlogging opphørt
     provider_vouched: Innlogget med vannverkets egen innlogging
     qualification_decided: Kompetanse vurdert
+    qualification_deleted: Kompetanse slettet
     qualification_ending: Kompetanse går snart ut
     qualification_stated: Kompetanse oppgitt
     recovery_code_used: Gjenopprettingskode brukt
@@ -221,6 +222,9 @@ trail:
     deemed_grant_warned: Varsel om seksukersfristen
     meter_looked_up: Måler slått opp
     meter_corrected: Måler rettet
+    appeal_settled_elsewhere: Klage fulgt opp på annen måte
+    meter_job_dismissed: Målerjobb holdt utenfor fakturering
+    meter_work_confirmed: Måleropplysninger kontrollert
     meter_fact_withdrawn: Opplysning om måler slettet
     meter_work_reported: Målernummer eller stand meldt
     meter_swaps_exported: Målerbytter hentet ut

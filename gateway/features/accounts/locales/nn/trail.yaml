@@ -196,6 +196,7 @@ trail:
     provider_access_ended: Tilgang frå innlogginga til vassverket avslutta
     provider_vouched: Innlogga med vassverket si eiga innlogging
     qualification_decided: Kompetanse vurdert
+    qualification_deleted: Kompetanse sletta
     qualification_ending: Kompetanse går snart ut
     qualification_stated: Kompetanse oppgjeven
     recovery_code_used: Gjenopprettingskode brukt
@@ -221,6 +222,9 @@ trail:
     deemed_grant_warned: Varsel om seksvekersfristen
     meter_looked_up: Målar slått opp
     meter_corrected: Målar retta
+    appeal_settled_elsewhere: Klage følgd opp på annan måte
+    meter_job_dismissed: Målarjobb halden utanfor fakturering
+    meter_work_confirmed: Målaropplysningar kontrollerte
     meter_fact_withdrawn: Opplysning om målar sletta
     meter_work_reported: Målarnummer eller stand meldt
     meter_swaps_exported: Målarbyte henta ut

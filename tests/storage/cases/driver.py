@@ -25,6 +25,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Event, Refusal, Request
 from services.chassis.transport.specs import ListenerSpec, OperationSpec, SweepSpec, declared
 from services.documents.contract.events import DocumentRejected, DocumentUploaded
+from tests.storage.auditing import audited
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
 from tests.support import seeded
@@ -46,7 +47,7 @@ class Driver:
 
     def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
-        with begin(actor or Actor()) as work:
+        with begin(actor or Actor()) as work, audited(request, work):
             reply: Reply = OPERATIONS[request.operation()](request, work)
         return reply
 

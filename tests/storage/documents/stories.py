@@ -37,6 +37,7 @@ from services.documents.contract.operations import CompleteUpload, ListDocuments
 from services.documents.contract.parts import part_key, size_of_part
 from services.documents.contract.types import DocumentView, UploadView
 from services.documents.service import DocumentsService
+from tests.storage.auditing import audited
 
 Reply = TypeVar("Reply", bound=BaseModel)
 
@@ -76,7 +77,7 @@ REACTIONS = {spec.event: spec.run for spec in declared(DocumentsService, Listene
 
 def run_operation(request: Request[Reply], actor: Actor = KARI) -> Reply:
     """Run the operation in its own transaction."""
-    with begin(actor) as work:
+    with begin(actor) as work, audited(request, work):
         return cast(Reply, OPERATIONS[type(request)](request, work))
 
 

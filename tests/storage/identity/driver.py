@@ -26,6 +26,7 @@ from services.identity.contract.types.login import LoginStep, OpenedSession
 from services.identity.contract.types.registration import NewAdmin, RegistrationReceipt
 from services.identity.contract.types.utilities import UtilityView
 from services.identity.service import IdentityService
+from tests.storage.auditing import audited
 
 Reply = TypeVar("Reply", bound=BaseModel)
 PASSWORD = "vann-og-avlop-2026"
@@ -47,7 +48,7 @@ class Driver:
 
     def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
-        with begin(actor or Actor()) as work:
+        with begin(actor or Actor()) as work, audited(request, work):
             reply: Reply = OPERATIONS[request.operation()](request, work)
         return reply
 

@@ -32,6 +32,7 @@ from services.chassis.settings import settings
 from services.chassis.transport.calls import Call
 from services.chassis.transport.specs import (
     ListenerSpec,
+    OperationSpec,
     StartSpec,
     SweepSpec,
     declared,
@@ -42,6 +43,7 @@ from services.chassis.transport.unit_of_work import UnitOfWork
 from services.documents.settings import documents_settings
 from services.documents.store.files import objects
 from services.identity.settings import identity_settings
+from tests.storage.auditing import audited
 from tests.support.markers import tables_matching
 from tests.support.prepared_data import RESTORE, SAVE
 from tests.support.virus_scanner import VirusScanner
@@ -49,6 +51,11 @@ from tests.support.virus_scanner import VirusScanner
 START = datetime(2027, 1, 4, 9, tzinfo=OSLO)
 """A Monday morning."""
 CACHED = (gateway_settings, identity_settings, documents_settings, objects)
+
+
+def run_audited(spec, request, work, run=OperationSpec.run):
+    with audited(request, work):
+        return run(spec, request, work)
 
 
 class DirectCalls(Services):
@@ -106,6 +113,7 @@ class Portal:
         makers = {x: sessionmaker(self._engines[x], expire_on_commit=False) for x in SERVICES}
         patch.setattr(transaction, "engine", lambda: self._engines[self.current])
         patch.setattr(transaction, "sessions", lambda: makers[self.current])
+        patch.setattr(OperationSpec, "run", run_audited)
         patch.setattr("gateway.edge.observe.log.info", lambda *_, **__: None)  # the access log
         self._loop = asyncio.new_event_loop()
         self._app = build_app(gateway_settings(), lambda: None)

@@ -26,6 +26,7 @@ from services.notify.delivery.messages.rendering import Mail
 from services.notify.delivery.model.deliveries import Attempt, Delivery
 from services.notify.delivery.rules.outcome import Accepted, Found, NeverSeen, Outcome
 from services.notify.service import NotifyService
+from tests.storage.auditing import audited
 from tests.support import seeded
 
 Reply = TypeVar("Reply", bound=BaseModel)
@@ -140,7 +141,7 @@ class Driver:
 
     def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
-        with begin(actor or Actor()) as work:
+        with begin(actor or Actor()) as work, audited(request, work):
             reply: Reply = OPERATIONS[request.operation()].run(request, work)  # type: ignore[assignment] # the request's reply type
         return reply
 

@@ -6,8 +6,10 @@ import re
 from html import unescape
 
 import httpx
+import pytest
 
 from deploy.local.demo.world import read_world, system_steps
+from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session.csrf import csrf_token
 from gateway.settings import gateway_settings
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
@@ -86,6 +88,13 @@ class Town:
             self._actors[who] if who else Actor(audience="system", user_id="seed", utility=UTILITY)
         )
         return self.portal.call(request, signer().sign(actor))
+
+    def refusal(self, who, request, **changes):
+        """Return a refusal's field errors, or else its code. `changes` alter the caller."""
+        actor = self._actors[who].model_copy(update=changes)
+        with pytest.raises(RemoteRefusal) as raised:
+            self.portal.call(request, signer().sign(actor))
+        return {each.field: each.code for each in raised.value.errors} or raised.value.code
 
     def get(self, who, path):
         """Request a path. A case page comes with the content of its closed sections."""

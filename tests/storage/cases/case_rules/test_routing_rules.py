@@ -185,3 +185,14 @@ def test_only_the_utilitys_own_administrator_changes_a_rule(town: Driver) -> Non
         assert town.refused(request, OTHER_ADMINISTRATOR).code == "RuleNotFound"
     elsewhere = town.submitted(actor=FIRM.model_copy(update={"utility": TRAINING}))
     assert elsewhere.zone == "fordeling"
+
+
+def test_an_edit_is_validated_and_a_switch_needs_the_newest_version(town):
+    on = {"rule_id": add(town, to_zone="nord").rule_id}
+    unknown = town.refused(SetCaseRule(**on, name="Regel", to_zone="vest"), ADMINISTRATOR)
+    assert [each.field for each in unknown.errors] == ["to_zone"]
+    town.request(SetCaseRule(**on, name="Regel", to_zone="sentrum"), ADMINISTRATOR)
+    assert (
+        town.refused(SwitchCaseRule(**on, enabled=True, seen="1"), ADMINISTRATOR).code
+        == "Overtaken"
+    )

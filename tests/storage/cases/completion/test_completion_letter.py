@@ -12,6 +12,7 @@ from services.cases.contract.operations.completion import (
     DeliverCompletion,
     DeliverItem,
     OrderCompletionLetter,
+    TakeBackFile,
 )
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenCase
 from services.cases.contract.types.case import CaseView
@@ -86,3 +87,11 @@ def test_case_closed_by_an_earlier_release_gets_one_on_request(
         ).completion_letter_at
     at_closing, on_request = summaries(driver)
     assert on_request == at_closing
+
+
+def test_no_file_is_taken_back_from_a_closed_case(driver, approved):
+    on, photo = {"case_id": approved.case_id}, driver.uploaded(approved, "grøft.jpg")
+    complete(driver, approved)
+    driver.request(CloseCase(**on), CASEWORKER)
+    take_back = TakeBackFile(**on, item="trench_photos", document_id=photo)
+    assert driver.refused(take_back, FIRM).code == "ActionNotOpen"

@@ -15,6 +15,7 @@ from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.reading import GetTimeline
 from services.cases.contract.operations.sent_letters import (
     AcceptSupplement,
+    AddToLetter,
     SetAnswerDate,
     WaiveItems,
     WithdrawLetter,
@@ -139,3 +140,12 @@ def test_withdrawal_affects_only_the_pending_letter_of_that_case(driver: Driver)
     driver.later(days=1)
     ended = driver.request(WithdrawCase(case_id=case.case_id), FIRM)
     assert ended.deficiencies == letters, "what was closed is not closed anew"
+
+
+def test_an_addition_is_checked_like_a_new_letter(driver):
+    driver.at(MONDAY)
+    on = {"case_id": driver.asked().case_id}
+    past = AddToLetter(**on, missing=[MissingItem(text="Snitt")], due_on=date(2026, 9, 4))
+    assert driver.refused(past, CASEWORKER).code == "DateInThePast"
+    item = MissingItem(code="correct_field", text="Rett dette", target="no_such_question")
+    assert driver.refused(AddToLetter(**on, missing=[item]), CASEWORKER).code == "UnknownTarget"

@@ -123,3 +123,12 @@ def test_eligibility_is_checked_when_asking_and_when_consenting(
     assert driver.refused(consent(request_id), FIRM).code == "FirmCannotTakePart"
     assert driver.refused(takeover(case.number), PRO).code == "FirmCannotTakePart"
     assert driver.look(case).requests[0].state == "waiting"
+
+
+def test_a_request_is_withdrawn_once_and_not_by_a_reader(driver, case):
+    withdraw = WithdrawFirmRequest(firm_request_id=send_takeover(driver, case))
+    assert len(driver.noted(case, "takeover_requested")) == 1
+    reader = PRO.model_copy(update={"roles": frozenset({"reader"})})
+    assert driver.refused(withdraw, reader).code == "RoleMissing"
+    assert driver.request(withdraw, PRO).state == "withdrawn"
+    assert driver.refused(withdraw, PRO).code == "FirmRequestSettled"

@@ -12,6 +12,7 @@ from services.documents.contract.access_requests import (
     AccessAnswerOutdated,
     AccessRequestNotReady,
 )
+from services.documents.contract.errors import DocumentNotFound
 from services.documents.contract.operations.access_requests import (
     UpdateAccessRequest,
 )
@@ -161,3 +162,21 @@ def test_redacted_document_needs_a_current_inspected_copy(store: ObjectStore) ->
     redacted(store, document_id)
     with pytest.raises(AccessAnswerOutdated):
         download(store, request_id)
+
+
+def test_a_colleagues_decision_is_not_overwritten_unseen(store):
+    document_id = entered(store, "U").document_id
+    request_id = register(document_id)
+    seen = get(request_id).version
+    decide(request_id, {document_id: WITHHELD})
+    with pytest.raises(Overtaken):
+        decide(request_id, {document_id: RELEASED}, seen=seen)
+    with pytest.raises(Overtaken):
+        run_operation(
+            UpdateAccessRequest(request_id=request_id, subject="Alt", seen=seen), ARCHIVIST
+        )
+
+
+def test_only_requested_documents_are_decided(store):
+    with pytest.raises(DocumentNotFound):
+        decide(register(), {entered(store, "U").document_id: RELEASED})

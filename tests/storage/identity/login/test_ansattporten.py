@@ -31,7 +31,9 @@ from services.identity.contract.types.login_provider import ProviderCallback, Se
 from services.identity.login.store import oidc_client
 from services.identity.model.base import Base
 from services.identity.model.firms import Firm
+from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.settings import identity_settings
+from services.identity.store import people
 from tests.storage.identity.driver import (
     BERGEN,
     ORGNR,
@@ -237,3 +239,12 @@ def test_a_registered_sub_unit_is_reached_by_its_main_unit_but_not_by_a_sibling(
         work.session.get(Firm, firm_id).main_orgnr = MAIN_UNIT
     assert driver.request(browser.login(orgnr=MAIN_UNIT)).person.firm_id == firm_id
     assert isinstance(driver.refused(browser.login(orgnr=SIBLING)), errors.NotInRepresentedFirm)
+
+
+def test_no_identity_is_linked_within_a_day_of_a_mobile_change(driver, nora, browser):
+    driver.request(UnlinkAnsattporten(), nora)
+    assert driver.refused(UnlinkAnsattporten(), nora).code == "FactorNotFound"
+    with begin(nora) as work:
+        people.lock(work.session, nora.user_id).held_until = work.now + MOBILE_CHANGE_HOLD
+    with pytest.raises(errors.OnHold):
+        browser.link(nora)

@@ -13,6 +13,7 @@ from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.taking import AcknowledgeIncident, AskColleague
+from services.notify.contract.operations.water_left_off import RecordWaterOn
 from tests.storage.notify.driver import OTHER_UTILITY, Driver, staff
 from tests.storage.notify.incidents.test_incidents import (
     DUTY,
@@ -161,3 +162,8 @@ def test_reopening_is_denied_to_other_roles_and_utilities(
     watch.request(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
     outsider = staff(roles, utility=utility)
     assert watch.refused(ReopenIncident(reference=REFERENCE), outsider) == code
+
+
+def test_water_left_off_is_recorded_as_on_only_for_a_closed_incident(watch):
+    watch.request(report(water_off="yes"))
+    assert watch.refused(RecordWaterOn(reference=row(watch).reference), DUTY) == "IncidentMovedOn"

@@ -507,3 +507,9 @@ def test_practice_sends_nothing(driver: Driver, receiver: Receiver) -> None:
         driver.refused(CreateWebhook(name="Ordre", url=receiver.origin), player)
         == "WebhookInPractice"
     )
+
+
+def test_a_firm_without_approval_creates_no_webhook(driver, receiver):
+    request = CreateWebhook(name="Ordresystem", url=receiver.origin)
+    unapproved = FIRM.model_copy(update={"firm_id": "unapproved"})
+    assert driver.refused(request, unapproved) == "WebhookFirmNotApproved"

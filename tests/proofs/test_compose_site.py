@@ -11,6 +11,7 @@ import os
 import shlex
 import shutil
 import subprocess
+import sys
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -83,6 +84,14 @@ def remove_everything(environment):
     compose(environment, "--profile", "tools", "down", "--volumes", "--timeout", "20")
 
 
+def is_ready(environment):
+    """Return whether the cases service tells the gateway's container so. Print why not."""
+    ask = "from urllib.request import urlopen; print(urlopen('http://cases:9090/readyz', None, 10))"
+    probe = compose(environment, "exec", "gateway", "python", "-c", ask)
+    sys.stderr.writelines(probe.stderr.splitlines(keepends=True)[-1:])
+    return bool(probe.stdout)
+
+
 def memory_mb(environment):
     """Return the proportional set size of each running container's processes."""
     sizes = {}
@@ -148,9 +157,7 @@ def test_a_small_site_decides_a_case_and_is_restored_on_a_new_host():
         traced = typed.run(f"{SITE} compose run --rm --no-deps follow")
         assert "decided_alone" in traced
         assert "Recreate" not in traced
-        ready = "from urllib.request import urlopen; print(urlopen('http://cases:9090/readyz'))"
-        probe = ("exec", "gateway", "python", "-c", ready)
-        until(lambda: compose(environment, *probe).stdout, within=120, what="the restored portal")
+        until(lambda: is_ready(environment), within=120, what="the restored portal")
     assert {x for x in commands() if x.startswith(SITE)} - typed.tried == {f"{SITE} upgrade"}
 
 

@@ -193,13 +193,13 @@ def _is_json_type(content_type: str) -> bool:
 
 
 class AccessRoute(APIRoute):
-    """A route that checks access before it reads the request body, and logs CSV exports."""
+    """A route that checks access before it reads the request body, and logs list downloads."""
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap FastAPI's handler in the access check and the JSON body check."""
         handle, demanded = super().get_route_handler(), access_of(self.dependant)
         # The audit log records its own export, with the filters.
-        is_export = self.path.endswith(".csv") and not self.path.endswith("/audit.csv")
+        is_export = self.path.endswith((".csv", ".xlsx")) and not self.path.endswith("/audit.csv")
 
         async def checked(request: Request) -> Response:
             callers = [await access(request) for access in demanded]

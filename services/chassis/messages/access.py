@@ -71,6 +71,6 @@ def firm(*roles: str, scope: str = "", indirect_scopes: tuple[str, ...] = ()) ->
     return AccessPolicy({"contractor": Grant(roles, scope, indirect_scopes)})
 
 
-def staff(*roles: str, scope: str = "") -> AccessPolicy:
+def staff(*roles: str, scope: str = "", indirect_scopes: tuple[str, ...] = ()) -> AccessPolicy:
     """Allow the utility's staff, and its API keys that have the scope."""
-    return AccessPolicy({"operator": Grant(roles, scope)})
+    return AccessPolicy({"operator": Grant(roles, scope, indirect_scopes)})

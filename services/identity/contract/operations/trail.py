@@ -31,6 +31,6 @@ class FollowAuditLog(FollowAuditLogRequest):
 class RecordExport(Command[Nothing]):
     """Record in the audit log that the caller is downloading a list."""
 
-    access = firm(scope="cases:read") | staff(scope="fees:read")
+    access = firm(scope="cases:read") | staff(scope="fees:read", indirect_scopes=("meters:manage",))
 
     file: Annotated[str, Field(max_length=300), OneLine]

@@ -42,8 +42,8 @@ DEFAULT_LIFETIME = timedelta(days=3)
 MAX_ATTEMPTS: dict[Urgency, int] = {
     "code": 5,
     "emergency": 12,
-    "ordinary": 7,
-    "bulk": 7,
+    "ordinary": 9,
+    "bulk": 9,
 }
 
 
@@ -86,14 +86,14 @@ def _is_expired(due: Due, now: datetime) -> bool:
 def pause_before_retry(urgency: Urgency, attempts: int) -> timedelta:
     """Return the back-off after an attempt that the provider certainly did not accept.
 
-    25 s, 100 s, 400 s, ... (seven attempts in about a day). One-time codes, which expire in
-    minutes, and emergencies are retried within seconds.
+    25 s, 100 s, 400 s, ... up to seven hours (nine attempts in about a day). One-time codes, which
+    expire in minutes, and emergencies are retried within seconds.
     """
     if urgency == "emergency":
         return timedelta(seconds=2)
     if urgency == "code":
         return timedelta(seconds=2 * 2 ** (attempts - 1))
-    return timedelta(seconds=25 * 4 ** (attempts - 1))
+    return timedelta(seconds=25 * 4 ** min(attempts - 1, 5))
 
 
 def check_after_acceptance(urgency: Urgency, channel: Channel) -> timedelta | None:

@@ -111,14 +111,14 @@ def test_retries_follow_the_backoff_schedule_and_stop(driver: Driver) -> None:
     driver.telephone.planned = refusals
     notify_nora(driver)
     tries_at = []
-    for minute in range(60 * 11):
+    for minute in range(60 * 25):
         before = len(driver.telephone.texts)
         if minute < 10 or minute % 10 == 0:
             driver.deliver()
         if len(driver.telephone.texts) > before:
             tries_at.append(minute)
         driver.later(minutes=1)
-    assert len(tries_at) == 7
+    assert len(tries_at) == 9
     assert driver.delivery().state == "failed"
 
 
@@ -162,7 +162,7 @@ def test_a_message_that_breaks_the_sender_is_tried_a_bounded_number_of_times(
     for _ in range(30):
         driver.deliver()
         driver.later(minutes=2)
-    assert len(sent) == 7
+    assert len(sent) == 9
     assert driver.delivery().state == "failed"
 
 

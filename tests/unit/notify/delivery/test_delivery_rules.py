@@ -108,3 +108,9 @@ def test_a_lease_outlasts_every_wait_of_its_providers() -> None:
     last_of_a_batch = lanes.MAX_BATCH_SECONDS + smtp.WAIT_SECONDS
     hangs_twice = 2 * smtp_session.TIMEOUT_SECONDS  # open connection, then a new one
     assert LEASE["email"].total_seconds() > last_of_a_batch + hangs_twice
+
+
+@pytest.mark.parametrize("urgency", ["ordinary", "bulk"])
+def test_a_message_is_tried_for_about_a_day(urgency) -> None:
+    pauses = [pause_before_retry(urgency, n) for n in range(1, MAX_ATTEMPTS[urgency])]
+    assert timedelta(hours=23) < sum(pauses, timedelta()) < timedelta(hours=25)

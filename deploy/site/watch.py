@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import smtplib
 import ssl
@@ -27,6 +28,7 @@ from deploy.site.validation import validate
 
 HOUR = 3600
 MAX_BACKUP_AGE, REPEAT_AFTER = 26 * HOUR, 24 * HOUR
+MAX_SIGNATURE_AGE = 7 * 24 * HOUR
 STARTUP_SECONDS = 180
 MAX_DISK_USE = 0.85
 READY_AT = {"gateway": GATEWAY_PORT} | dict.fromkeys(
@@ -38,6 +40,7 @@ for address in sys.argv[1:]:
     try: urllib.request.urlopen(f"http://{address}/readyz", timeout=10)
     except OSError: print(address.partition(":")[0])
 """
+_FETCH = "import sys, urllib.request as r; print(r.urlopen(sys.argv[1], None, 10).read().decode())"
 Problem = tuple[str, str]
 """What identifies a problem while it lasts, and its description."""
 
@@ -118,6 +121,16 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
         failing = docker_output(site, "compose", "exec", "-T", "gateway", *probe)
         for name in ["gateway"] if failing is None else failing.split():
             yield name, f"{name} is not ready. Read `site compose logs {name}`."
+    yield from _signatures(site)
+
+
+def _signatures(site: SiteFolder) -> Iterator[Problem]:
+    fetch = ("python", "-c", _FETCH, f"http://documents-inspector:{METRICS_PORT}/metrics")
+    metrics = docker_output(site, "compose", "exec", "-T", "gateway", *fetch) or ""
+    built = re.search(r"^virus_signatures_timestamp_seconds (.+)", metrics, re.M)
+    if built and 0 < float(built[1]) < time.time() - MAX_SIGNATURE_AGE:
+        advice = "See deploy/runbook/VirusSignaturesOld.md."
+        yield "signatures", f"The virus signatures are more than a week old. {advice}"
 
 
 def _mail(settings: Mapping[str, str], subject: str, text: str) -> None:

@@ -7,6 +7,7 @@ import json
 import os
 import shutil
 import ssl
+import time
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -15,7 +16,7 @@ import trustme
 from aiosmtpd.controller import Controller
 
 from deploy.local.failure import CannotStart
-from deploy.site import backups, commands
+from deploy.site import backups, commands, watch
 from deploy.site.folder import SiteFolder
 from services.chassis.objects.folder import SUFFIX
 from tests.support.ports import free_port
@@ -371,3 +372,16 @@ def test_a_backup_before_the_first_start_says_to_start_the_site(monkeypatch, cap
     commands.main(["backup"])
 
     assert "Run `site up` first" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("days", "alarms"), [(8, 1), (6, 0), (None, 0)])
+def test_virus_signatures_over_a_week_old_are_reported(mails, monkeypatch, days, alarms):
+    built, docker = time.time() - days * 86400 if days else 0, watch.docker_output
+    name = "virus_signatures_timestamp_seconds"
+    metrics = f"# TYPE {name} gauge\n{name} {built:e}\n"
+    monkeypatch.setattr(
+        watch, "docker_output", lambda *args: metrics if "/metrics" in args[-1] else docker(*args)
+    )
+
+    assert commands.main(["watch"]) == alarms
+    assert ["virus signatures" in each for each in mails] == [True] * alarms

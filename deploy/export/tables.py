@@ -37,6 +37,32 @@ TABLES = {
         f"""SELECT case_id, at, kind, side, by_name, firm_name, text, document_ids
         FROM case_message WHERE case_id IN ({_CASES}) ORDER BY case_id, at""",
     ),
+    "parties": Table(
+        "cases",
+        f"""SELECT case_id, firm_id, firm_name, firm_orgnr, role, "right", state, invited_at,
+            ended_at
+        FROM case_party WHERE case_id IN ({_CASES}) ORDER BY case_id, invited_at""",
+    ),
+    "checklist": Table(
+        "cases",
+        f"""SELECT case_id, item, status, text, document_ids, delivered_at, reason, checked_at
+        FROM delivered_item WHERE case_id IN ({_CASES}) ORDER BY case_id, item""",
+    ),
+    "obligations": Table(
+        "cases",
+        f"""SELECT case_id, terms, due_on, answered_at, text, number, document_ids
+        FROM duty WHERE case_id IN ({_CASES}) ORDER BY case_id, due_on, id""",
+    ),
+    "opinions": Table(
+        "cases",
+        f"""SELECT case_id, unit_name, question, asked_at, due_on, answer, closed_at
+        FROM opinion WHERE case_id IN ({_CASES}) ORDER BY case_id, asked_at""",
+    ),
+    "owner_answers": Table(
+        "cases",
+        f"""SELECT case_id, at, kind, recipient, subject, reason, document_id
+        FROM owner_answer WHERE case_id IN ({_CASES}) ORDER BY case_id, position""",
+    ),
     "orders": Table(
         "cases",
         f"""SELECT number, case_id, firm_id, kind, status, place, starts_at, ends_at, details, log

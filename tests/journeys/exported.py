@@ -33,4 +33,5 @@ def run_and_read(system, folder):
         assert hashlib.sha256(content).hexdigest() == document["sha256"]
         assert f"{document['sha256']}  {document['path']}\n" in listed
     assert all(tables[name] for name in ("firms", "users", "fees", "audit", "history", "orders"))
+    assert tables["checklist"]
     return tables

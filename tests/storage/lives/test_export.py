@@ -27,6 +27,17 @@ def test_a_shielded_document_is_exported_with_its_shielding(life):
     ]
 
 
+def test_a_cases_other_firms_opinions_and_owners_answers_are_exported(life):
+    life.join("b")
+    life.opinion()
+    life.ask_owner("staff")
+    life.answer_as_owner(confirms=True)
+
+    tables = exported(life)
+    for name in ("parties", "opinions", "owner_answers"):
+        assert [row.case_id for row in tables[name]] == [life.case.case_id]
+
+
 def test_an_erased_user_and_a_disposed_case_are_not_exported(life):
     marks = ["fitter@liv.example", *map(str, life.model.answers.values())]
     assert found(life, marks) == marks

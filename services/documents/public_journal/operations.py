@@ -73,7 +73,7 @@ def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournal
         raise InvalidRequest(errors=[FieldError(field="until", code="before_start")])
     newest = work.now.astimezone(OSLO).date() - timedelta(days=settings.delay_days)
     last = min(request.until or newest, newest)
-    first = max(request.since or last - DEFAULT_PERIOD, settings.since)
+    first = max(request.since or last - DEFAULT_PERIOD + timedelta(days=1), settings.since)
     if last - first > LONGEST_PERIOD:
         raise InvalidRequest(errors=[FieldError(field="until", code="period_over_a_year")])
     rows = store.list_entries(work.session, request, first, last)

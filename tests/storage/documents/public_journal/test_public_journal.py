@@ -142,3 +142,8 @@ def test_a_shielding_can_allow_the_name(case: None, store: ObjectStore) -> None:
     run_operation(ShieldDocument(document_id=letter, **fields), SIRI)
     newest = public().items[0]
     assert (newest.title, newest.correspondent) == (None, "Statsforvalteren")
+
+
+def test_the_default_period_has_thirty_days(case: None) -> None:
+    publish()
+    assert public(until=date(2023, 6, 30)).since == date(2023, 6, 1)

@@ -73,7 +73,7 @@ def invite(
         return {name: value for name, value in whole.items() if name in named}
 
     to = [replace(each, own={"stop_link": _stop_link(utility, each.key)}) for each in firms]
-    return queue_message(work, key, to, values, about=about, utility=utility)
+    return queue_message(work, key, to, values, about=about, utility=utility, others_follow=True)
 
 
 def _stop_link(utility: str, firm: str) -> str:

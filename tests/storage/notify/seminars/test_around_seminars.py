@@ -329,3 +329,16 @@ def test_counting_the_invited_reads_none_of_the_other_deliveries(driver: Driver)
         before = work.session.scalar(rows_read)
         assert get_seminar(GetSeminar(utility=UTILITY, slug=slug), work).desk
         assert work.session.scalar(rows_read) == before
+
+
+def test_a_firm_that_is_invited_later_gets_its_own_reminder(known: Driver) -> None:
+    slug = publish(known, plan(answer_by=clock.today() + timedelta(days=7)))
+    known.request(InviteToSeminar(slug=slug), EDITOR)
+    known.later(hours=30)
+    emails = {"post": "post@sen.example"}
+    known.consume(approved(firm_id="sen", professions=["rorlegger"], language="nb", emails=emails))
+    known.request(InviteToSeminar(slug=slug), EDITOR)
+    for hours, reminded in ((70, 1), (30, 1), (1, 0)):
+        known.later(hours=hours)
+        with begin(SYSTEM) as work:
+            assert seminars_sweeps.remind_invited_firms(work) == reminded

@@ -18,7 +18,9 @@ def get_preferences(_request: GetPreferences, work: Work) -> Preferences:
     """Return the caller's preferences, or the defaults."""
     own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
     wishes = (
-        Wishes(**{name: getattr(own, name) for name in Wishes.model_fields}) if own else Wishes()
+        Wishes(**{name: getattr(own, name) for name in Wishes.model_fields})
+        if own
+        else preferences.defaults()
     )
     if wishes.new_work is None and work.actor.audience == "operator":
         wanting = preferences.wanting_new_work(work.session, work.actor.utility, *work.actor.roles)

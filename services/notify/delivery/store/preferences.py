@@ -12,9 +12,11 @@ from sqlalchemy.orm import Session
 
 from services.chassis.db.planned import run_planned
 from services.chassis.messages import is_practice
+from services.notify.contract.types.preferences import Wishes
 from services.notify.delivery.model.preferences import Gathered, Preference
 from services.notify.delivery.rules.daytime import Daytime
 from services.notify.directory.store import FIND, Recipient
+from services.notify.settings import text_hours
 
 
 def of(session: Session, people: Collection[str]) -> Mapping[str, Preference]:
@@ -73,19 +75,17 @@ def of_new_case(
 
 def put(session: Session, person_id: str, **values: Any) -> None:
     """Upsert the given preferences. Other fields retain their values or get the defaults."""
-    first = {**_DEFAULTS, **values, "person_id": person_id}
+    first = {**defaults().model_dump(), "muted_cases": [], **values, "person_id": person_id}
     new = insert(Preference).values(first)
     session.execute(new.on_conflict_do_update(index_elements=["person_id"], set_=values))
 
 
-_DEFAULTS: Mapping[str, Any] = {
-    "texts": True,
-    "gathered": False,
-    "quiet_until": 7,
-    "quiet_from": 21,
-    "quiet_days_off": False,
-    "muted_cases": [],
-}
+def defaults() -> Wishes:
+    """Return the default preferences, with the nearest to the site's hours that one can choose."""
+    hours = text_hours()
+    return Wishes(
+        quiet_until=min(hours.texts_from_hour, 12), quiet_from=max(hours.texts_until_hour, 13)
+    )
 
 
 def add_digest_items(session: Session, rows: Sequence[Mapping[str, Any]]) -> None:

@@ -15,6 +15,8 @@ from services.notify.contract.operations.preferences import (
     SetPreferences,
 )
 from services.notify.delivery import sweeps as delivery_sweeps
+from services.notify.delivery.store import preferences
+from services.notify.settings import TextHours
 from tests.storage.notify.case_events import CASE, NUMBER, happened
 from tests.storage.notify.delivery.test_nights import wait_until
 from tests.storage.notify.driver import (
@@ -98,3 +100,12 @@ def test_muting_another_firms_case_does_not_reveal_its_number(known: Driver) -> 
         assert [each.number for each in known.request(MuteCase(case_id=CASE), actor).muted] == [
             number
         ]
+
+
+def test_the_sites_quiet_hours_apply_also_after_muting_a_case(known: Driver, monkeypatch) -> None:
+    hours = TextHours(texts_from_hour=9, texts_until_hour=18)
+    monkeypatch.setattr(preferences, "text_hours", lambda: hours)
+
+    for request in (GetPreferences(), MuteCase(case_id=CASE)):
+        wishes = known.request(request, AS_NORA).wishes
+        assert (wishes.quiet_until, wishes.quiet_from) == (9, 18)

@@ -56,6 +56,11 @@ def fill_work(page: Page) -> None:
 def fill_parties(page: Page) -> None:
     for prefilled in page.locator(".known-answers > summary").all():
         prefilled.press("Enter")
+    type_parties(page)
+
+
+def type_parties(page: Page) -> None:
+    """Fill in the step's fields, which must be unfolded."""
     page.fill("[name=responsible_name]", "Ada Rørvik")
     choose(page, "qualification", "adk_plumber")
     page.fill("[name=adk1_number]", "ADK1-12345")

@@ -80,7 +80,9 @@ def test_notice_and_meter_swap_can_be_submitted(
         notice.go_on(firm, "work")
         notice.fill_work(firm.page)
         notice.go_on(firm, "parties")
-        notice.fill_parties(firm.page)
+        page.text("[name=responsible_name]")
+        page.run("document.querySelectorAll('.known-answers').forEach((x) => (x.open = true))")
+        notice.type_parties(firm.page)
         notice.go_on(firm, "attachments")
         for kind, file in (("LEDNINGSKART", plan), ("MALSATT_SKISSE", sketch)):
             page.attach(f'[data-kind="{kind}"] input[type=file]', file)

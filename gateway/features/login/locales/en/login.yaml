@@ -52,7 +52,7 @@ me:
   acting: You are acting for
   act: Switch firm
   language: Language
-  language_words: Applies to the portal and to the messages and letters you receive.
+  language_words: Applies to the portal and to the messages you receive.
   sessions: Sessions
   sessions_words: These are the places where you are logged in. End any session you do not recognise.
   unknown_device: Unknown device

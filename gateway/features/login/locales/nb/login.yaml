@@ -52,7 +52,7 @@ me:
   acting: Du handler på vegne av
   act: Bytt foretak
   language: Språk
-  language_words: Gjelder portalen, meldinger og brev til deg.
+  language_words: Gjelder portalen og meldinger til deg.
   sessions: Økter
   sessions_words: Her er du logget inn. Avslutt en økt du ikke kjenner igjen.
   unknown_device: Ukjent enhet

@@ -52,7 +52,7 @@ me:
   acting: Du handlar på vegner av
   act: Byt føretak
   language: Språk
-  language_words: Gjeld portalen, meldingar og brev til deg.
+  language_words: Gjeld portalen og meldingar til deg.
   sessions: Økter
   sessions_words: Her er du logga inn. Avslutt ei økt du ikkje kjenner att.
   unknown_device: Ukjend eining

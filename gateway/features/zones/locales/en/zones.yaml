@@ -1,6 +1,6 @@
 zones:
   title: Zones
-  lead: Which zone a case goes to, and who firms can contact. If a property is in several areas, the smallest one applies. Cases without a zone are allocated manually.
+  lead: Which zone a case goes to, and who firms can contact. A drawn area overrides cadastral numbers, and otherwise the smallest area applies. Cases without a zone are allocated manually.
   name: Name
   email: Email
   phone: Phone

@@ -1,6 +1,6 @@
 zones:
   title: Soner
-  lead: Hvilken sone en sak går til, og hvem foretakene kan kontakte. Passer eiendommen i flere områder, gjelder det minste. Saker uten sone fordeles for hånd.
+  lead: Hvilken sone en sak går til, og hvem foretakene kan kontakte. Et tegnet område går foran gårdsnumre, og ellers gjelder det minste. Saker uten sone fordeles for hånd.
   name: Navn
   email: E-post
   phone: Telefon

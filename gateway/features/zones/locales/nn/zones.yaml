@@ -1,6 +1,6 @@
 zones:
   title: Soner
-  lead: Kva sone ei sak går til, og kven føretaka kan kontakte. Passar eigedomen i fleire område, gjeld det minste. Saker utan sone blir fordelte for hand.
+  lead: Kva sone ei sak går til, og kven føretaka kan kontakte. Eit teikna område går føre gardsnummer, og elles gjeld det minste. Saker utan sone blir fordelte for hand.
   name: Namn
   email: E-post
   phone: Telefon

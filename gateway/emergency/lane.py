@@ -91,6 +91,9 @@ class EmergencyLane:
         """
         if is_practice(facts["utility"]):
             return await self._practise(facts, key)
+        # Notify remembers a reference longer than the spool, so the key alone must not decide it.
+        draft = EmergencyReport(reference=reference_for(key), reported_at=clock.now(), **facts)
+        key = f"{key}\0{_content(draft)}"
         source = source_of(network)
         count = self._sources.count(source)
         sent = {"source": source, "source_count": count}
@@ -194,7 +197,7 @@ class EmergencyLane:
                 self.spool.keep(report)
             except FileExistsError:
                 kept = self.spool.report(reference)
-                if kept and _has_same_content(kept, report):
+                if kept and _content(kept) == _content(report):
                     return kept
                 reference = reference_for(f"{key}\0{attempt}")  # a retry derives the same one
             else:
@@ -203,7 +206,7 @@ class EmergencyLane:
         raise OSError("no free reference")
 
 
-def _has_same_content(one: EmergencyReport, other: EmergencyReport) -> bool:
-    """Compare two reports, ignoring timestamps, source, language and the looked-up address."""
+def _content(report: EmergencyReport) -> str:
+    """Serialise a report without timestamps, source, language and the looked-up address."""
     ignored: dict[str, Any] = {**dict.fromkeys(SENDING_FIELDS, True), "place": {"near"}}
-    return one.model_dump(exclude=ignored) == other.model_dump(exclude=ignored)
+    return report.model_dump_json(exclude=ignored)

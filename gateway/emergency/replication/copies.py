@@ -146,7 +146,7 @@ class Copies:
     def _renamed(self, bundle: Bundle) -> Bundle:
         """Give a peer's report a new reference if this spool has another report under its own.
 
-        That takes one Idempotency-Key with two contents at two gateways that were not in contact.
+        That takes a hash collision at two gateways that were not in contact.
         Every gateway derives the same new reference. The markers are dropped, because they may
         describe either report.
         """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 from services.chassis.db.work import Work
@@ -15,7 +16,7 @@ from services.notify.contract.operations.reporting import (
     SendStatusLink,
     WriteDownReport,
 )
-from services.notify.contract.references import new_reference
+from services.notify.contract.references import new_reference, reference_for
 from services.notify.contract.types.emergencies import EmergencyReport, ReportProgress
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.incidents import water
@@ -27,6 +28,9 @@ from services.notify.incidents.store import incident_log, incidents
 from services.notify.incidents.texts import describe_place
 from services.notify.incidents.views import public_view, version
 
+RETRY_WINDOW = timedelta(days=1)
+"""A report made this long after the incident that has its reference is another emergency."""
+
 
 def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
     """Store a report, idempotently by reference, and page the person on call.
@@ -37,6 +41,9 @@ def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
     incident = new_incident(work, request.report)
     is_new = incidents.add(work.session, incident)
     incident = incidents.lock(work.session, request.report.reference) or incident
+    if request.report.reported_at - incident.reported_at > RETRY_WINDOW:
+        report = request.report.model_copy(update={"reference": reference_for(incident.reference)})
+        return report_emergency(request.model_copy(update={"report": report}), work)
     if is_new:
         reported = IncidentReported(reference=incident.reference, severity=incident.severity)
         work.emit(reported, utility=incident.utility)

@@ -344,3 +344,15 @@ def test_an_auditor_reads_incidents_and_changes_none(watch: Driver) -> None:
     assert [each.reference for each in watch.request(ListIncidents(), auditor).items] == [REFERENCE]
     assert watch.request(GetIncident(reference=REFERENCE), auditor).log
     assert watch.refused(ResolveIncident(reference=REFERENCE, note="Nei"), auditor) == "RoleMissing"
+
+
+def test_a_report_with_an_old_incidents_reference_is_a_new_incident(watch: Driver) -> None:
+    watch.request(
+        report(reported_at=clock.now() - timedelta(days=8)).model_copy(update={"taken": True})
+    )
+    request = report()
+    first, repeated = watch.request(request), watch.request(request)
+    watch.deliver()
+
+    assert first.reference == repeated.reference != REFERENCE
+    assert len(watch.telephone.rings) == 1

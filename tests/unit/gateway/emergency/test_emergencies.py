@@ -242,6 +242,21 @@ async def test_different_report_with_the_same_key_is_also_accepted(lane: Emergen
     assert set(lane.spool.references()) == {first.reference, other.reference}
 
 
+async def test_any_number_of_reports_can_share_a_key(lane: EmergencyLane) -> None:
+    for number in [*range(30)] * 2:
+        await lane.take_in(FACTS | {"description": f"Brudd {number}"}, "key", f"192.0.2.{number}")
+    assert len(list(lane.spool.references())) == 30
+
+
+async def test_a_key_gives_a_new_reference_also_after_the_spool_is_purged(
+    lane: EmergencyLane, tmp_path: Path
+) -> None:
+    first = await lane.take_in(FACTS, "key", ADDRESS)
+    next(tmp_path.rglob(f"{first.reference}.json")).unlink()
+    other = await lane.take_in(FACTS | {"severity": 2}, "key", ADDRESS)
+    assert other.reference != first.reference
+
+
 async def test_report_is_forwarded_when_notify_recovers(lane: EmergencyLane, bus: Bus) -> None:
     spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
     for failure in (ServiceUnavailable("notify"), CallTimedOut("notify")):

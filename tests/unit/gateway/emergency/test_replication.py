@@ -119,7 +119,10 @@ async def test_retry_at_another_gateway_is_the_same_report(replicas: list[Replic
     assert await first.take_in() == await second.take_in()
 
 
-async def test_different_reports_under_one_key_both_survive(replicas: list[Replica]) -> None:
+async def test_different_reports_under_one_reference_both_survive(
+    replicas: list[Replica], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("gateway.emergency.lane.reference_for", lambda _: "A-7K3M9Q")
     first, second, _missing = replicas
     for replica, description in ((first, "Lekkasje"), (second, "Kloakk")):
         await start(replica)

@@ -63,8 +63,8 @@ def news_in(event: Event, row: Case) -> OwnerNews | None:
             news = outcome
         case CaseWithdrawn() | CaseLapsed() | CaseClosedUnanswered():
             news = outcome
-        case CaseReopened() if row.is_ex_officio or outcome == "handling":
-            news = "resumed" if row.decision else "reopened"
+        case CaseReopened(report_undone=False):
+            news = "resumed" if row.is_ex_officio and row.decision else "reopened"
         case AppealHandled():
             news = _AFTER_APPEAL.get(event.step)
     return news

@@ -12,6 +12,7 @@ from services.cases.contract.operations.endings import (
     UndoWorkReport,
 )
 from services.cases.contract.operations.meters import ReportMeterWork
+from services.cases.contract.operations.owners import SendOwnerLink
 from tests.storage.cases.meter_forms import swap
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, billed, waiting
@@ -98,3 +99,12 @@ def test_rows_that_billing_dated_a_day_off_are_conflicts_too(life, booked, is_un
         life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=123, sure=True))
 
     assert {x.number for x in register(life).values() if x.has_conflict} == conflicts
+
+
+def test_an_owner_with_a_completion_letter_is_told_once_of_the_reopening(life):
+    case = accepted(life)
+    life.others.call(SendOwnerLink(case_id=case.case_id, email="eier@liv.example"))
+    undo(life, case, ReopenCase, UndoWorkReport)
+
+    assert len(life.links(case.case_id)) == 2
+    assert "eiendommen din på nytt" in str(life.town.mail_to("eier@liv.example"))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import shutil
 import smtplib
 import ssl
@@ -127,8 +126,8 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
 def _signatures(site: SiteFolder) -> Iterator[Problem]:
     fetch = ("python", "-c", _FETCH, f"http://documents-inspector:{METRICS_PORT}/metrics")
     metrics = docker_output(site, "compose", "exec", "-T", "gateway", *fetch) or ""
-    built = re.search(r"^virus_signatures_timestamp_seconds (.+)", metrics, re.M)
-    if built and 0 < float(built[1]) < time.time() - MAX_SIGNATURE_AGE:
+    built = metrics.partition("\nvirus_signatures_timestamp_seconds ")[2].partition("\n")[0]
+    if 0 < float(built or 0) < time.time() - MAX_SIGNATURE_AGE:
         advice = "See deploy/runbook/VirusSignaturesOld.md."
         yield "signatures", f"The virus signatures are more than a week old. {advice}"
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 
 from starlette.requests import Request
@@ -55,7 +56,7 @@ async def recognise(
         default_utility=utility,
         language=_language(request, session),
         trace=request.scope["trace"],
-        key=_key(request),
+        key=_key(request, lenient=any_origin),
         address=client_network(request),
         device=device_name(request.headers.get("user-agent", "")[:400]),
         known_as=request.cookies.get(cookies.DEVICE, "")[:_LONGEST_SECRET],
@@ -133,10 +134,13 @@ async def _session(
     return checked
 
 
-def _key(request: Request) -> str:
+def _key(request: Request, *, lenient: bool) -> str:
+    """Return the idempotency key. `lenient` accepts any text, as an emergency report must."""
     given = request.headers.get("idempotency-key")
     if given is None:
         return new_id()
-    if not _KEY.fullmatch(given):
+    if _KEY.fullmatch(given):
+        return given
+    if not lenient:
         raise MalformedRequest(header="Idempotency-Key")
-    return given
+    return hashlib.sha256(given.encode()).hexdigest() if given else new_id()

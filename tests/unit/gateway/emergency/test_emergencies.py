@@ -359,3 +359,10 @@ def test_references_are_easy_to_say_and_safe_as_file_names() -> None:
     assert reference_for("a") == reference_for("a") != reference_for("b")
     for text in ("", "A-12345", "A-1234567", "../../etc", "A-O00000", "a-222222", "A-22222\n"):
         assert not is_reference(text)
+
+
+@pytest.mark.parametrize("key", ["alarm 20:00", "brønn-1", "x" * 101])
+async def test_a_malformed_key_does_not_block_a_report(client: AsyncClient, key: str) -> None:
+    sent = {"json": REPORT, "headers": {b"Idempotency-Key": key.encode()}}
+    first, retry = [await client.post("/api/v1/emergencies", **sent) for _ in range(2)]
+    assert (first.status_code, first.json()) == (201, retry.json())

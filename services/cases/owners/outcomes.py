@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.case.guarded import GuardedCase
 from services.cases.contract.events.appeals import AppealHandled
 from services.cases.contract.events.endings import CaseClosed, CaseClosedUnanswered, CaseReopened
 from services.cases.contract.events.life import CaseWithdrawn
@@ -52,15 +53,17 @@ def _of_order(row: Case) -> OwnerOutcome:
     return "overdue" if row.stage == "overdue" else "ordered" if row.decision else "advance_notice"
 
 
-def news_in(event: Event, row: Case) -> OwnerNews | None:
+def news_in(event: Event, case: GuardedCase) -> OwnerNews | None:
     """Return what the owner must learn after an event. An outcome with a letter waits for it."""
-    outcome = outcome_of(row)
+    row, outcome = case.row, outcome_of(case.row)
     news: OwnerNews | None = None
     match event:
         case LetterIssued() if event.letter in OWNER_LETTERS and outcome != "handling":
             news = None if (event.letter, outcome) == ("acceptance", "completed") else outcome
-        case CaseClosed() if row.is_ex_officio or not (row.decision or event.completed):
-            news = outcome
+        case CaseClosed() if row.is_ex_officio or (outcome == "accepted" and not case.work_terms):
+            news = outcome  # closing accepts a notice that no work follows
+        case CaseClosed(completed=False):
+            news = "closed"
         case CaseWithdrawn() | CaseLapsed() | CaseClosedUnanswered():
             news = outcome
         case CaseReopened(report_undone=False):

@@ -68,7 +68,7 @@ class Owners(Plugin):
         if asks:  # an open page of an earlier link must not confirm what it does not show
             owner = owner.redirected(owner.contact)
             OWNER.set(row, owner.model_copy(update={"asked_about": consent.subject}))
-        if news := news_in(event, row):
+        if news := news_in(event, case):
             links.send(case, news)
         if asks:
             links.send(case, "handling")

@@ -58,6 +58,7 @@ owner:
     fulfilled: The order is fulfilled. We have accepted the notice of the work, and you need do nothing more.
     revoked: The notice or order no longer applies. You need do nothing.
     repaired: We have accepted the notice that the fault is repaired, and will issue no order. You need do nothing more.
+  is_closed: The case is closed.
   under_appeal: The decision is under appeal. It applies until the appeal is decided, unless we have said otherwise.
   order_stands: The repair order {number} still applies, with the deadline {day}.
   order_announced: The advance notice {number} still applies.

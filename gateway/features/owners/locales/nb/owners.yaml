@@ -58,6 +58,7 @@ owner:
     fulfilled: Pålegget er oppfylt. Vi har godtatt meldingen om arbeidet, og du trenger ikke gjøre mer.
     revoked: Varselet eller pålegget gjelder ikke lenger. Du trenger ikke gjøre noe.
     repaired: Vi har godtatt meldingen om at feilen er utbedret, og gir ikke pålegg. Du trenger ikke gjøre mer.
+  is_closed: Saken er avsluttet.
   under_appeal: Vedtaket er påklaget. Det gjelder til klagen er avgjort, hvis vi ikke har gitt beskjed om noe annet.
   order_stands: Pålegget {number} gjelder fortsatt, med frist {day}.
   order_announced: Varselet om pålegg, {number}, gjelder fortsatt.

@@ -58,6 +58,7 @@ owner:
     fulfilled: Pålegget er oppfylt. Vi har godteke meldinga om arbeidet, og du treng ikkje gjere meir.
     revoked: Varselet eller pålegget gjeld ikkje lenger. Du treng ikkje gjere noko.
     repaired: Vi har godteke meldinga om at feilen er utbetra, og gir ikkje pålegg. Du treng ikkje gjere meir.
+  is_closed: Saka er avslutta.
   under_appeal: Vedtaket er påklaga. Det gjeld til klaga er avgjord, om vi ikkje har gitt melding om noko anna.
   order_stands: Pålegget {number} gjeld framleis, med frist {day}.
   order_announced: Varselet om pålegg, {number}, gjeld framleis.

@@ -101,6 +101,7 @@ class Portal:
             "ARCHIVE": f"folder:{folder}",
             "STAGING_DIR": f"{folder}/staging",
             "SPOOL_DIR": f"{folder}/spool",
+            "LIFELINE_DIR": str(folder),
             "VIRUS_SCANNER": scanner.address,
         }
         limits = [
@@ -136,6 +137,7 @@ class Portal:
         """Begin with empty caches."""
         self.set_clock(START)
         self.events.clear()
+        self._objects.with_name("portals.json").unlink(missing_ok=True)
         for service in self.services.values():
             service.unit_of_work = UnitOfWork()
             service.unit_of_work.setup()

@@ -18,11 +18,11 @@ from tests.storage.lives.test_meter_billing import accept, on_paper
         ("fees:read", "operator/invoice-basis.csv"),
     ],
 )
-def test_a_key_with_only_the_lists_scope_downloads_it_and_is_logged(life, monkeypatch, scope, file):
+def test_a_key_with_only_the_lists_scope_downloads_it_and_is_logged(life, scope, file):
     accept(life, on_paper(life))
     life.call("staff", ExportMeterSwaps())
     key = life.call("staff", CreateUtilityKey(name="Faktura", scopes=[scope]))
-    monkeypatch.setitem(life.town.secrets, "utility key", key.secret)
+    life.town.secrets["utility key"] = key.secret
 
     assert life.town.get("utility key", f"/api/v1/{file}").status_code == 200
     logged = "SELECT facts->>'file' FROM audit WHERE tag = 'list_exported'"

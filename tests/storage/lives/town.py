@@ -71,11 +71,11 @@ class Town:
         self._set_up_office()
         self._submit()
         portal.save()
-        self._first_secrets = dict(self.secrets)
+        self._first_logins = dict(self.secrets), dict(self._actors)
 
     def restore(self):
         self.portal.restore()
-        self.secrets = dict(self._first_secrets)
+        self.secrets, self._actors = map(dict, self._first_logins)
 
     def _secret(self, who):
         """Return the caller's secret. One of the staff logs in again after `OtherCases.wait`."""

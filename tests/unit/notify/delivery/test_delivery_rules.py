@@ -50,7 +50,7 @@ _dues = st.builds(
         (Due("ordinary", "sms", "sending", 1, EARLIER), "give_up"),
         (Due("ordinary", "sms", "sent", 1, LATER), "look_up"),
         (Due("ordinary", "email", "sending", 1, LATER), "send"),
-        (Due("ordinary", "email", "waiting", 7, LATER), "give_up"),
+        (Due("ordinary", "email", "waiting", 9, LATER), "give_up"),
     ],
 )
 def test_next_step_for_a_due_delivery(due: Due, step: Step) -> None:

@@ -137,7 +137,8 @@ def _conditions(request: ListTrailRequest) -> list[ColumnElement[bool]]:
     if request.tag:
         found.append(Audit.tag.startswith(request.tag, autoescape=True))
     if request.chain:
-        found.append(Audit.chain == request.chain)
+        reads = request.chain.replace("case:", "reads:", 1)
+        found.append(Audit.chain.in_([request.chain, reads]))
     if request.stream:
         tried = or_(*(Audit.tag.startswith(beginning) for beginning in TRIES))
         found.append(tried if request.stream == "tries" else ~tried)

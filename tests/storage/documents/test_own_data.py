@@ -114,3 +114,11 @@ def test_export_omits_removed_files_and_activity_in_the_other_portal(
     assert {entry.what for entry in run_operation(ExportMine(), KARI).items} == {"activity"}
     as_staff = SIRI.model_copy(update={"user_id": KARI.user_id})
     assert run_operation(ExportMine(), as_staff).items == []
+
+
+def test_audit_log_of_a_case_includes_who_read_its_documents(document_id):
+    def readers(case_id):
+        request = ListTrail(chain=f"case:{case_id}", tag="document_read")
+        return [entry.actor_id for entry in run_operation(request, AUDITOR).items]
+
+    assert (readers(CASE), readers("another")) == ([KARI.user_id], [])

@@ -11,6 +11,7 @@ from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
+from services.cases.contract.meanings import affected, redefined
 from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
 from services.cases.contract.types.parties import Confirmation, FirmRef
 from services.cases.domain.withheld import Withheld
@@ -105,6 +106,8 @@ def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> No
         for name, value in without_reference((row.withheld or Withheld()).form(row.form)).items()
         if name in case_type.fields and name not in case_type.attachment_fields
     }
+    for name in affected(answers, redefined(case.type.definition, case_type.definition)):
+        del answers[name]
     form, unfinished = case_type.read_draft(case_type.outdated_as_typed(answers))
     draft = LockedDraft.begin(
         work,

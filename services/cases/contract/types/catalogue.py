@@ -171,7 +171,7 @@ class CaseTypeSummary(Message):
     has_approval: bool = False
     """Whether a case can get a decision, which is proposed and then approved."""
     urgent: bool = False
-    """Whether cases of this type go ahead of the ordinary queue."""
+    """Whether cases of this type are marked as urgent, and exempt from freeze windows."""
     private: bool = False
     """Whether a private individual can submit the equivalent form on the utility's own website."""
     old_names: list[str] = []

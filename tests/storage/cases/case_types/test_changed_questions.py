@@ -6,11 +6,16 @@ import pytest
 
 from gateway.features.case_types.editor.review import address
 from services.cases.contract.operations.case_rules import AddCaseRule, ListCaseRules
-from services.cases.contract.operations.drafts import CreateCase, RestoreDraft, SaveForm
+from services.cases.contract.operations.drafts import CreateCase, RestoreDraft, SaveForm, SubmitCase
 from services.cases.contract.operations.publishing import RenewDraft
+from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.operations.rules import SetRules
 from services.cases.domain.zones import FALLBACK
 from tests.storage.cases.case_types.test_editor import CODE, GROUND, NEW_QUESTION, fields, garden
-from tests.storage.cases.people import ADMINISTRATOR, FIRM
+from tests.storage.cases.complete_forms import COMPLETE
+from tests.storage.cases.parties.test_parties import PRO, know
+from tests.storage.cases.parties.test_transfers import transfer
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
 
 __all__ = ["garden"]
 pytestmark = pytest.mark.anyio
@@ -61,3 +66,18 @@ async def test_a_new_unit_is_asked_again_also_in_a_copy_and_after_a_restore(gard
     renewed = driver.request(RenewDraft(case_id=draft.case_id), FIRM)
     restore = RestoreDraft(case_id=draft.case_id, version=renewed.version, to=draft.version)
     assert renewed.values == driver.request(restore, FIRM).values == kept
+
+
+async def test_a_new_unit_is_asked_again_when_another_firm_must_apply(garden, driver):
+    await garden.save(PUBLISH)
+    shared = {name: value for name, value in COMPLETE["RORM"].items() if name in fields(driver)}
+    draft = draft_with(driver, q_grunn="leire", **{DEPTH: 12}, **shared)
+    case = driver.request(SubmitCase(case_id=draft.case_id), FIRM)
+    await garden.save(address(CODE, "/sporsmal", felt=DEPTH), {"q.unit": "cm"})
+    await garden.save(PUBLISH)
+    driver.request(SetRules(transfer="new_application"), ADMINISTRATOR)
+    know(driver)
+    driver.request(transfer(case, confirmations=[]), CASEWORKER)
+    [new] = driver.request(ListCases(), PRO).items
+    values = driver.look(new, PRO).values
+    assert (values["q_grunn"], values.get(DEPTH)) == ("leire", None)

@@ -13,6 +13,7 @@ from services.identity.accounts.sweeps import erase_due
 from services.identity.contract.operations.housekeeping import Canary, ListParked, ReplayParked
 from services.identity.login.sweeps import expire_sessions
 from tests.storage.identity.driver import SYSTEM, Driver
+from tests.storage.identity.invited import invited, joining, token
 from tests.storage.identity.provider import Provider
 
 DAY = 24 * 3600
@@ -113,3 +114,11 @@ def test_session_is_not_purged_before_its_end_is_published(driver: Driver, nora:
     assert [reported["session_id"] for reported in driver.published("session_ended")] == [
         nora.session_id
     ]
+
+
+def test_an_expired_invitation_counts_as_purged_only_once(driver: Driver, nora: Actor) -> None:
+    invited(driver, nora)
+    driver.request(joining(token(driver)))
+    driver.later(3 * DAY)
+    assert erase() > 0
+    assert erase() == 0

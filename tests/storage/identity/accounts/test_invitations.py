@@ -216,3 +216,11 @@ def test_inviting_requires_recent_step_up(driver: Driver, nora: Actor) -> None:
     driver.later(601)
     requested = InviteUser(email=PER, roles=["reader"])
     assert isinstance(driver.refused(requested, nora), StepUpNeeded)
+
+
+def test_each_invitation_is_on_one_page(driver: Driver, nora: Actor) -> None:
+    for email in (PER, "ny@muffe.example"):
+        invited(driver, nora, email)
+    first = driver.request(ListInvitations(limit=1), nora)
+    second = driver.request(ListInvitations(limit=1, cursor=first.next), nora)
+    assert [row.email for row in (*first.items, *second.items)] == ["ny@muffe.example", PER]

@@ -70,6 +70,7 @@ def test_administrators_and_auditors_see_the_staff(driver: Driver, siri: Actor, 
         ("Vera Vannes", ["caseworker"]),
     ]
     assert [row.person_id for row in driver.request(ListStaff(q="VERA"), siri).items] == [vera]
+    assert driver.request(ListStaff(person_id=vera), siri).items == rows[1:]
     assert [row.name for row in driver.request(ListStaff(role="administrator"), siri).items] == [
         "Siri Vannes"
     ]

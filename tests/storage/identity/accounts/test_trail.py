@@ -9,7 +9,7 @@ import pytest
 from services.chassis import clock
 from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.operations.people import UpdateMe
-from services.identity.contract.operations.trail import ListTrail
+from services.identity.contract.operations.trail import ListTrail, RecordExport
 from tests.storage.identity.driver import BERGEN, NORA, TRAINING, Driver
 
 
@@ -95,3 +95,9 @@ def test_an_export_is_audited_once_as_an_export(
     driver.request(request.model_copy(update={"cursor": first.items[0].place}), auditor)
     assert driver.recorded("trail_exported") == [{"tag": "person_"}]
     assert driver.recorded("trail_read") == []
+
+
+def test_a_list_download_is_audited_under_the_user(driver, nora, auditor):
+    driver.request(RecordExport(file="saker.csv"), nora)
+    assert driver.recorded("list_exported") == [{"file": "saker.csv"}]
+    assert "list_exported" in tags(driver, auditor, person_id=nora.user_id)

@@ -99,6 +99,7 @@ def test_people_are_searched_and_paged(driver: Driver, nora: Actor, per: str) ->
 
 
 def test_shared_mailboxes_and_mobiles_are_flagged(driver: Driver, nora: Actor) -> None:
+    assert driver.request(ListUsers(), nora).items[0].warnings == []
     driver.person("post@muffe.example", name="Per Pump")
     rows = driver.request(ListUsers(), nora).items
     assert [row.warnings for row in rows] == [

@@ -190,3 +190,13 @@ def test_invalid_key_is_rejected(driver: Driver, nora: Actor) -> None:
     made = make(driver, nora)
     for secret in ("epk_", made.prefix, made.secret[:-1], made.secret + "x", "epk_" + "a" * 43):
         assert isinstance(driver.refused(CheckApiKey(secret=secret)), SessionEnded)
+
+
+def test_last_use_is_updated_once_a_minute(driver: Driver, nora: Actor) -> None:
+    check = CheckApiKey(secret=make(driver, nora).secret, caller=Caller(address="192.0.2.1"))
+    used = []
+    for seconds in (0, 45, 16):
+        driver.later(seconds)
+        driver.request(check)
+        used.append(driver.request(ListApiKeys(), nora).items[0].last_used_at)
+    assert used[0] == used[1] < used[2]

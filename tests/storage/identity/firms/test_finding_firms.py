@@ -10,6 +10,7 @@ from typing import ClassVar
 
 import pytest
 
+from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.identity.accounts.sweeps import erase_due
@@ -307,7 +308,10 @@ def test_registry_does_not_override_the_firms_chosen_language(
 def test_approved_firm_is_rechecked_after_a_month(driver: Driver, register: _Register) -> None:
     driver.firm()
     assert look_up_waiting() == 1
-    driver.later(26 * 24 * 3600)
+    assert driver.request(ListFirms(warned=True), driver.registrar()).items == []
+    driver.later(24 * 24 * 3600)
+    assert look_up_waiting() == 0
+    driver.later(2 * 24 * 3600)
     register.answer = (200, BAD_TIMES)
     assert look_up_waiting() == 1
     [row] = driver.request(ListFirms(warned=True), driver.registrar()).items
@@ -331,3 +335,10 @@ def test_firm_missing_from_registry_uses_its_administrators_language(
     driver.request(LookUpFirm(orgnr=ORGNR))
     driver.registered(admin={"language": "nn"})
     assert driver.published("firm_registered")[0]["language"] == "nn"
+
+
+def test_a_lookup_sends_no_further_request_after_three_seconds(register, monkeypatch):
+    register.answer = (404, {})
+    monkeypatch.setattr(clock, "monotonic", lambda: register.asked * 3)
+    assert (enhetsregisteret.look_up(BRANCH).source, register.asked) == ("unavailable", 1)
+    assert enhetsregisteret.paused_firms() == [], "the register is slow; the number is not at fault"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
@@ -215,3 +216,12 @@ def test_firm_can_apply_to_another_utility_when_logged_in(
     turned_down = driver.request(ListFirmStandings(), nora).items[1]
     assert (turned_down.status, turned_down.reason) == ("rejected", "Ikke her")
     assert driver.request(AskUtility(utility=TRAINING), nora).items[1].status == "waiting"
+
+
+def test_the_annual_reminder_is_repeated_after_30_days(driver: Driver, firm_id: str) -> None:
+    for days, sent in ((366, 1), (29, 0), (2, 1)):
+        driver.later(days * 24 * 3600)
+        with begin(SYSTEM) as work:
+            assert remind_firms(work) == sent
+    ends = datetime.fromisoformat(driver.published("firm_link_issued")[-1]["expires_at"])
+    assert ends - work.now == timedelta(days=60)

@@ -118,3 +118,10 @@ def test_case_handlers_can_get_the_firms_contact_details(driver: Driver, waiting
     assert isinstance(driver.refused(person, registrar), RoleMissing)
     elsewhere = caseworker.model_copy(update={"utility": TRAINING})
     assert isinstance(driver.refused(person, elsewhere), FirmNotFound)
+
+
+def test_only_a_waiting_firm_has_an_expected_answer_day(driver: Driver) -> None:
+    driver.registered()
+    [row] = driver.request(ListFirms(status="waiting"), driver.registrar()).items
+    assert row.expected_on > row.waiting_since.date()
+    assert row.model_copy(update={"status": "approved"}).expected_on is None

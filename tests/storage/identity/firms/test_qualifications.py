@@ -22,6 +22,7 @@ from services.identity.contract.operations.qualifications import (
 )
 from services.identity.contract.types.login import OpenedSession
 from services.identity.firms.sweeps import remind_of_qualifications
+from services.identity.store import qualifications
 from tests.storage.identity.driver import NORAS_MOBILE, OTHER_ORGNR, SYSTEM, TRAINING, Driver
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
@@ -85,6 +86,7 @@ def test_verified_qualification_is_valid_through_its_last_day(
     driver.later((noon - clock.now()).total_seconds())
     [last_day] = driver.request(ListQualifications(), nora).items
     assert last_day.valid
+    assert driver.actor(driver.log_in()).qualifications == {"adk1"}
     driver.later(DAY)
     [over] = driver.request(ListQualifications(), nora).items
     assert (over.state, over.valid) == ("verified", False)
@@ -115,6 +117,7 @@ def test_invalid_qualification_gets_field_errors(driver: Driver, nora: Actor) ->
     assert [(error.field, error.code) for error in nameless.errors] == [("holder", "missing")]
     firms_own = StateQualification(type="sentral_godkjenning", number="SG1", issued_on=today)
     assert driver.request(firms_own, nora).holder == ""
+    assert driver.request(adk1(days=0), nora).state == "waiting", "valid through its last day"
     assert driver.recorded("qualification_stated.v1")
 
 
@@ -198,3 +201,16 @@ def test_forms_are_prefilled_from_certificates_that_are_neither_refused_nor_expi
         ("ADK-1", "Nora Nordvik")
     ]
     assert applicant.mobile == NORAS_MOBILE
+
+
+@pytest.mark.parametrize("state", ["expired", "reminded"])
+def test_finished_qualifications_do_not_fill_the_reminder_batch(driver, nora, monkeypatch, state):
+    monkeypatch.setattr(qualifications, "MAX_ROWS", 1)
+    for days in (3, 30):
+        stated = driver.request(adk1(days), nora).qualification_id
+        driver.request(VerifyQualification(qualification_id=stated), driver.registrar())
+    if state == "expired":
+        driver.later(5 * DAY)
+    with begin(SYSTEM) as work:
+        sent = [remind_of_qualifications(work) for _ in range(2)]
+    assert sent == ([1, 0] if state == "expired" else [1, 1])

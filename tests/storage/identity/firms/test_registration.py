@@ -293,3 +293,9 @@ def test_shared_mailbox_and_mobile_in_use_produce_warnings(driver: Driver) -> No
     driver.later(700)
     again = driver.register(admin={"email": "firmapost@muffe.example"})
     assert again.warnings == ["shared_mailbox", "mobile_in_use"]
+    assert driver.register().warnings == [], "the number is on her own account"
+
+
+def test_the_administrator_must_give_a_mobile(driver: Driver) -> None:
+    [error] = driver.refused(registration(admin={"mobile": None})).errors
+    assert (error.field, error.code) == ("admin.mobile", "missing")

@@ -28,7 +28,7 @@ from services.identity.contract.operations.passwords import ChangePassword
 from services.identity.contract.operations.privacy import ExportMe
 from services.identity.contract.operations.users import LockUser, ReleasePhone
 from services.identity.contract.types.login_provider import ProviderCallback, SentToProvider
-from services.identity.login.store import oidc_client
+from services.identity.login.store import oidc_client, oidc_endpoints
 from services.identity.model.base import Base
 from services.identity.model.firms import Firm
 from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
@@ -153,6 +153,7 @@ def test_chosen_organisation_selects_one_of_the_users_firms(
     browser.configure(resource=RESOURCE, actions="read,write")
     other = driver.firm(OTHER_ORGNR)
     assert isinstance(driver.refused(browser.login(orgnr=OTHER_ORGNR)), errors.NotInRepresentedFirm)
+    assert [entry["why"] for entry in driver.recorded("login_refused.v1")] == ["locked"]
     driver.person(orgnr=OTHER_ORGNR)
     assert driver.request(browser.login(orgnr=OTHER_ORGNR)).person.firm_id == other
 
@@ -248,3 +249,22 @@ def test_no_identity_is_linked_within_a_day_of_a_mobile_change(driver, nora, bro
         people.lock(work.session, nora.user_id).held_until = work.now + MOBILE_CHANGE_HOLD
     with pytest.raises(errors.OnHold):
         browser.link(nora)
+
+
+@pytest.mark.parametrize("change", [{"issuer": "https://elsewhere.example"}, {"code": ""}], ids=str)
+def test_an_invalid_callback_is_denied_without_a_token_request(
+    driver, browser, monkeypatch, change
+):
+    callback = browser.login().callback.model_copy(update=change)
+    monkeypatch.setattr(oidc_endpoints, "request_tokens", lambda *_, **__: pytest.fail("requested"))
+    assert driver.refused(CompleteAnsattportenLogin(callback=callback)).code == "AnsattportenDenied"
+
+
+def test_the_owner_may_link_the_same_identity_again(driver, nora, browser):
+    driver.request(browser.link(nora), nora)
+    assert driver.request(browser.login()).person.person_id == nora.user_id
+
+
+def test_logout_is_unavailable_without_an_end_session_endpoint(driver, browser, monkeypatch):
+    monkeypatch.setattr(oidc_client, "describe", lambda _: {})
+    assert driver.refused(GetAnsattportenLogout(utility=BERGEN)).code == "AnsattportenUnavailable"

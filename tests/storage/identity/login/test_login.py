@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import text, update
 
@@ -21,6 +23,7 @@ from services.identity.contract.errors import (
 from services.identity.contract.operations.login import BeginLogin, CompleteFactor, ResendCode
 from services.identity.contract.operations.users import LockUser
 from services.identity.contract.types.enums import Portal
+from services.identity.login.store import codes
 from services.identity.model.limits import Guard
 from services.identity.settings import identity_settings
 from services.identity.store import guards, people
@@ -291,3 +294,33 @@ def test_locking_a_user_does_not_affect_colleagues(driver: Driver, nora: str) ->
     driver.request(LockUser(person_id=per, firm_id=driver.firm()), driver.registrar())
     assert driver.request(CompleteFactor(attempt=hers, method="sms", code=driver.code()))
     assert isinstance(driver.refused(guess("saks@vann.example", PASSWORD)), WrongLogin)
+
+
+def test_the_tenth_failure_blocks_for_the_rest_of_the_hour(driver: Driver) -> None:
+    with begin(SYSTEM) as work:
+        for minute in (0, 0, 0, 0, 0, 1, 2, 4, 8, 16):
+            assert guards.claim(work.session, "nora", work.now + timedelta(minutes=minute))
+        almost = work.now + timedelta(minutes=59)
+        assert guards.claim(work.session, "nora", almost) is None
+        assert guards.seconds_left(work.session, "nora", almost) == pytest.approx(60, abs=1)
+        assert guards.claim(work.session, "nora", work.now + timedelta(minutes=60))
+
+
+def test_an_account_without_a_password_rejects_the_dummy_password(
+    driver: Driver, nora: str
+) -> None:
+    """The `driver` fixture makes the dummy hash from "nobody"."""
+    with begin(SYSTEM) as work:
+        people.lock(work.session, nora).password = None
+    assert isinstance(driver.refused(guess(password="nobody")), WrongLogin)
+
+
+def test_a_code_belongs_to_one_purpose(driver: Driver) -> None:
+    with begin(SYSTEM) as work:
+        codes.save(work.session, "login", "attempt", "111111", work.now)
+        assert codes.issued_at(work.session, "enrolment", "attempt") is None
+        codes.save(work.session, "enrolment", "attempt", "222222", work.now)
+        codes.check(work.session, "login", "attempt", "111111", work.now)
+        codes.check(work.session, "enrolment", "attempt", "222222", work.now)
+        with pytest.raises(CodeExpired):
+            codes.check(work.session, "login", "attempt", "111111", work.now)

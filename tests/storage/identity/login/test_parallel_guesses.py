@@ -18,12 +18,12 @@ import pytest
 from prometheus_client import REGISTRY
 
 from services.chassis.db.transaction import begin
-from services.chassis.messages import Refusal
+from services.chassis.messages import Actor, Refusal
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.login.rules import waits
 from services.identity.login.store import codes
 from services.identity.store import guards, sends
-from tests.storage.identity.driver import SYSTEM, Driver
+from tests.storage.identity.driver import OPERATIONS, SYSTEM, Driver
 
 AT_ONCE = 16
 GUESSES = 500
@@ -112,3 +112,11 @@ def test_concurrent_sends_to_one_number_stay_within_the_limit(driver: Driver) ->
 
     outcomes = together(AT_ONCE, lambda: outcome_of(send))
     assert outcomes == {"right": 3, "TooManySends": AT_ONCE - 3}
+
+
+def test_a_second_request_for_one_login_is_refused_without_waiting(driver, nora):
+    login = CompleteFactor(attempt=driver.begin_login().attempt, method="sms", code=driver.code())
+    with begin(Actor()) as work:
+        OPERATIONS[login.operation()](login, work)
+        refusal = driver.refused(login)
+    assert (refusal.code, refusal.retry_after) == ("TooManyTries", 1)

@@ -107,14 +107,18 @@ def test_reset_link_sets_the_password_without_logging_in(driver: Driver, nora: A
 
 def test_only_the_latest_link_works_and_only_once(driver: Driver, nora: Actor) -> None:
     first = linked(driver)
-    driver.later(61)
+    driver.later(45)
+    assert linked(driver) == first, "at most one link a minute"
+    driver.later(16)
     second = linked(driver)
+    assert second != first
     old = ResetPassword(token=first, password=NEW)
     assert isinstance(driver.refused(old), LinkExpired)
     driver.request(ResetPassword(token=second, password=NEW))
     again = ResetPassword(token=second, password="et-annet-passord-9")
     assert isinstance(driver.refused(again), LinkExpired)
     assert isinstance(driver.refused(ResetPassword(token="x" * 43, password=NEW)), LinkExpired)
+    assert linked(driver) != second, "a used link is replaced at once"
 
 
 def test_a_weak_password_does_not_use_the_link_up(driver: Driver, nora: Actor) -> None:
@@ -223,3 +227,9 @@ def test_reset_link_does_not_delay_or_invalidate_a_colleagues(driver: Driver, no
     for token in (hers, driver.link(PER)):
         driver.request(ResetPassword(token=token, password=NEW))
     assert [reported["email"] for reported in driver.published("password_changed")] == [NORA, PER]
+
+
+def test_two_replicas_do_not_take_the_same_reset_request(driver: Driver, nora: Actor) -> None:
+    driver.request(reset_request())
+    with begin(SYSTEM) as work:
+        assert (send_reset_links(work), sweep()) == (1, 0)

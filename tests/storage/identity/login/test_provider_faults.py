@@ -4,13 +4,18 @@ from __future__ import annotations
 
 import pytest
 
+from services.chassis import http_client
+from services.chassis.db.transaction import begin
 from services.identity.contract.errors import ProviderDenied, ProviderUnavailable
 from services.identity.contract.operations.calendars import (
     CheckCalendarAddress,
     MakeCalendarAddress,
 )
-from services.identity.login.store import oidc_client
-from tests.storage.identity.driver import Driver
+from services.identity.contract.operations.staff import ListStaff
+from services.identity.login.store import oidc_client, oidc_endpoints, provider_logins
+from services.identity.login.sweeps import recheck_provider_accounts
+from services.identity.people.account import Account
+from tests.storage.identity.driver import BERGEN, SYSTEM, Driver
 from tests.storage.identity.provider import (
     SIRI,
     Provider,
@@ -131,3 +136,94 @@ def test_a_wrong_issuer_raises_the_alarm(provider: Provider, driver: Driver) -> 
     with pytest.raises(ProviderUnavailable):
         provider.send()
     assert faults() == {"OIDC_PROVIDERS.issuer"}
+
+
+def test_a_former_staff_member_without_roles_raises_no_alarm(provider, driver):
+    provider.opened(SIRI)
+    provider.change(SIRI, groups=["skole"])
+    recheck(driver)
+    provider.change(SIRI, groups=[])
+    with pytest.raises(ProviderDenied):
+        provider.log_in(SIRI)
+    assert faults() == set()
+
+
+def after_call(driver, module, name, action):
+    """Run `action` on each result of a function, before its caller gets the result."""
+    original = getattr(module, name)
+
+    def call(*args, **kwargs):
+        result = original(*args, **kwargs)
+        action(result)
+        return result
+
+    driver.monkeypatch.setattr(module, name, call)
+
+
+@pytest.mark.parametrize(
+    ("scope", "alarms"), [("", set()), ("offline_access", {"OIDC_PROVIDERS.scopes"})]
+)
+def test_a_missing_refresh_token_raises_the_alarm_only_if_requested(
+    provider, driver, scope, alarms
+):
+    configure(driver, scopes=f"openid profile email {scope}")
+    after_call(driver, oidc_endpoints, "request_tokens", lambda got: got.pop("refresh_token", None))
+    opened = provider.opened(SIRI)
+    recheck(driver)
+    assert (is_open(driver, opened), faults()) == (True, alarms)
+
+
+@pytest.mark.parametrize("status", [429, 500])
+def test_an_outage_status_outweighs_the_error_in_the_body(provider, driver, status):
+    opened = provider.opened(SIRI)
+    provider.change(SIRI, removed=True)
+    after_call(driver, http_client, "request", lambda got: setattr(got, "status_code", status))
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (True, ["caseworker"])
+
+
+def test_signing_keys_in_an_error_response_are_not_trusted(provider, driver):
+    def fail_keys(response):
+        if "keys" in response.json():
+            response.status_code = 404
+
+    after_call(driver, http_client, "request", fail_keys)
+    assert isinstance(provider.refuses(SIRI), ProviderUnavailable)
+
+
+def test_refreshed_claims_about_another_person_end_the_session(provider, driver):
+    opened = provider.opened(SIRI)
+    after_call(driver, oidc_client, "refresh", lambda got: got.claims.update(sub="another"))
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (False, ["caseworker"])
+
+
+def test_a_login_during_a_recheck_outweighs_its_result(provider, driver):
+    provider.opened(SIRI)
+    provider.change(SIRI, end_session=True)
+    newer = []
+    after_call(driver, oidc_client, "refresh", lambda _: newer.append(provider.opened(SIRI)))
+    recheck(driver)
+    assert is_open(driver, newer[0])
+
+
+def test_an_account_deactivated_during_a_recheck_gets_no_new_role(provider, driver):
+    siri = provider.opened(SIRI).person.person_id
+    provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
+
+    def deactivate(_):
+        with begin(SYSTEM) as work:
+            Account.lock(work, siri).deactivate(BERGEN)
+
+    after_call(driver, oidc_client, "refresh", deactivate)
+    recheck(driver)
+    auditor = driver.registrar().model_copy(update={"roles": frozenset({"auditor"})})
+    assert driver.request(ListStaff(), auditor).items[0].roles == ["caseworker"]
+
+
+def test_two_replicas_do_not_recheck_the_same_account(provider, driver):
+    provider.opened(SIRI)
+    driver.later(301)
+    with begin(SYSTEM) as work:
+        assert provider_logins.next_due(work.session, work.now, work.now)
+        assert recheck_provider_accounts() == 0

@@ -291,6 +291,7 @@ def test_callback_must_match_the_authorisation_request(
     brought = provider.choose(sent, SIRI)
     if change == "no code":
         brought = {"state": brought["state"], "error": "access_denied"}
+        provider.sandbox.fault("oidc", "500")  # a cancelled login needs no token request
     else:
         brought[change] = "https://elsewhere.example"
     assert isinstance(driver.refused(provider.back(sent, brought)), ProviderDenied)

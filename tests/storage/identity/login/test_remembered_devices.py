@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Overtaken, RoleMissing
 from services.identity.contract.errors import SessionEnded, StepUpNeeded, UserNotFound
@@ -60,6 +61,8 @@ def phone(driver: Driver, nora: Actor) -> OpenedSession:
 def test_session_survives_idle_days_but_use_does_not_extend_it(
     driver: Driver, phone: OpenedSession
 ) -> None:
+    assert phone.idle_seconds == 30 * DAY
+    assert round((phone.ends_at - clock.now()).total_seconds() / DAY) == 30
     ordinary = driver.log_in(OLA, OLAS_MOBILE)
     driver.later(15 * DAY)
     assert (is_open(driver, phone), is_open(driver, ordinary)) == (True, False)

@@ -189,6 +189,8 @@ def test_member_of_several_firms_chooses_one(driver: Driver, opened: OpenedSessi
     driver.person(utility=BERGEN)
     chosen = driver.request(ActFor(firm_id=other, utility=BERGEN), actor)
     assert chosen.firm_id == other
+    choices = driver.request(CheckSession(secret=opened.secret, portal="contractor")).choices
+    assert {each.firm_id for each in choices} == {actor.firm_id, other}
     assert driver.actor(opened).roles == {"reader"}
     elsewhere = ActFor(firm_id=other, utility=TRAINING)
     assert isinstance(driver.refused(elsewhere, actor), FirmNotFound)
@@ -205,6 +207,8 @@ def test_staff_choose_among_their_utilities(driver: Driver) -> None:
     actor = driver.actor(opened, "operator")
     moved = driver.request(ActFor(firm_id="", utility=TRAINING), actor)
     assert moved.staff_roles == ["editor"]
+    choices = driver.request(CheckSession(secret=opened.secret, portal="operator")).choices
+    assert [each.utility for each in choices] == [BERGEN, TRAINING]
     assert driver.actor(opened, "operator").roles == {"editor"}
     nowhere = ActFor(firm_id="", utility="atlantis")
     assert isinstance(driver.refused(nowhere, actor), UnknownUtility)
@@ -239,3 +243,10 @@ def test_introduction_is_shown_per_portal_until_seen(driver: Driver, opened: Ope
     assert not driver.request(check(opened)).introduce
     with begin(nora) as work:
         assert people.get(work.session, nora.user_id).introduced == ["contractor"]
+
+
+def test_an_inactive_accounts_session_is_refused_even_if_it_was_not_ended(driver, opened):
+    with begin(SYSTEM) as work:
+        people.lock(work.session, opened.person.person_id).active = False
+    with pytest.raises(SessionEnded):
+        driver.actor(opened)

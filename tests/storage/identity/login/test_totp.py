@@ -27,6 +27,7 @@ from services.identity.contract.operations.factors import (
 )
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.sessions import CheckSession
+from services.identity.contract.operations.step_up import StepUp
 from services.identity.login.model.factors import Totp
 from services.identity.login.rules.totp import step_at
 from services.identity.login.store import at_rest, totps
@@ -295,3 +296,14 @@ def test_an_app_is_used_and_removed_without_touching_a_colleagues(
     driver.request(RemoveTotp(), nora)
     attempt = driver.begin_login(PER).attempt
     assert driver.request(CompleteFactor(attempt=attempt, method="totp", code=code_of(his))).secret
+
+
+def test_a_replacement_key_lasts_fifteen_minutes(driver, nora, app) -> None:
+    secret = driver.request(BeginTotp(replace=True), nora).secret
+    driver.later(14 * 60)
+    driver.request(StepUp(method="totp", code=code_of(app)), nora)
+    assert driver.request(BeginTotp(replace=True), nora).secret == secret
+    driver.later(61)
+    late = ConfirmTotp(code=code_of(pyotp.TOTP(secret)))
+    assert isinstance(driver.refused(late, nora), FactorNotFound)
+    assert driver.request(BeginTotp(replace=True), nora).secret != secret

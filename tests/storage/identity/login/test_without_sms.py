@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 import pyotp
 import pytest
 
 from services.chassis import clock
+from services.chassis.messages import Actor
 from services.chassis.settings import settings
+from services.identity.contract.operations.factors import GetFactors
 from services.identity.contract.operations.login import (
     BeginAppEnrolment,
     CompleteFactor,
@@ -17,6 +20,7 @@ from services.identity.contract.operations.login import (
 )
 from services.identity.contract.operations.registration import ProveEmail
 from tests.storage.identity.driver import Driver
+from tests.storage.identity.login.test_passkeys import registered
 
 
 @pytest.fixture(autouse=True)
@@ -71,3 +75,33 @@ def test_an_unverified_mobile_never_becomes_a_factor(driver: Driver) -> None:
     receipt = driver.request(ProveEmail(registration_id=registration, token=driver.link()))
     assert receipt.firm_status == "waiting"
     assert driver.published("person_changed")[-1]["mobile"] is None
+
+
+def test_registration_needs_no_mobile(driver: Driver) -> None:
+    assert driver.register(admin={"mobile": None}).firm_status == "registering"
+
+
+@pytest.fixture
+def nora(driver: Driver) -> Actor:
+    """A user who logged in while the utility still had SMS."""
+    driver.firm()
+    driver.person()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(type(settings()), "has_sms", True)
+        return driver.actor(driver.log_in())
+
+
+def test_enrolment_on_a_used_account_holds_sensitive_actions_for_a_day(driver, nora):
+    login, app = begin(driver)
+    before = clock.now()
+    opened = driver.request(ConfirmAppEnrolment(**login, code=app.at(before)))
+    held_until = driver.request(GetFactors(), driver.actor(opened)).held_until
+    assert before <= held_until - timedelta(hours=24) <= clock.now()
+
+
+def test_no_app_is_enrolled_while_the_other_portal_has_a_passkey(driver, nora):
+    registered(driver, nora)
+    driver.person(orgnr=None, staff_roles=("caseworker",))
+    attempt = driver.begin_login(portal="operator").attempt
+    enrolment = BeginAppEnrolment(attempt=attempt, proof=driver.link())
+    assert driver.refused(enrolment).code == "LoginNotAllowed"

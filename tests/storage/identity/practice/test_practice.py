@@ -114,6 +114,7 @@ def test_practice_starts_are_limited_per_hour(driver: Driver, nora: Actor) -> No
         here = enter(driver, here, afresh=True)
     refusal = driver.refused(OpenPractice(afresh=True), here)
     assert isinstance(refusal, TooManyPractices)
+    assert 55 * 60 < (refusal.retry_after or 0) <= 60 * 60
     assert enter(driver, here).utility == here.utility, "the last one goes on"
     driver.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     per = enter(driver, driver.actor(driver.log_in(PER, PERS_MOBILE)))

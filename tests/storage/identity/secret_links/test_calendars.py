@@ -17,6 +17,7 @@ from services.identity.contract.operations.privacy import EraseMe, ExportMe
 from services.identity.contract.operations.users import LeaveFirm, RemoveUser
 from services.identity.contract.types.enums import Portal
 from services.identity.people.account import Account
+from services.identity.store import people
 from tests.storage.identity.driver import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Driver
 
 OLA, OLAS_MOBILE = "ola@muffe.example", "+4799900002"
@@ -136,3 +137,24 @@ def test_url_is_revoked_when_the_account_is_deactivated(driver: Driver, nora: Ac
     with begin(SYSTEM) as work:
         Account.lock(work, nora.user_id).deactivate(BERGEN)
     assert not reads(driver, made.secret)
+
+
+def test_last_fetch_is_updated_once_an_hour(driver: Driver, nora: Actor) -> None:
+    secret = driver.request(MakeCalendarAddress(), nora).secret
+    fetched = []
+    for minutes in (0, 59, 2):
+        driver.later(minutes * 60)
+        assert reads(driver, secret)
+        fetched.append(driver.request(ListCalendarAddresses(), nora).items[0].fetched_at)
+    assert fetched[0] == fetched[1] < fetched[2]
+
+
+@pytest.mark.parametrize("lost", ["account", "membership"])
+def test_an_unrevoked_url_is_refused_if_its_owner_has_lost_access(driver, nora, lost):
+    secret = driver.request(MakeCalendarAddress(), nora).secret
+    with begin(SYSTEM) as work:
+        if lost == "account":
+            people.lock(work.session, nora.user_id).active = False
+        else:
+            people.firms_of(work.session, nora.user_id)[0].membership.locked_at = work.now
+    assert not reads(driver, secret)

@@ -58,3 +58,15 @@ def test_other_roles_cannot_create_list_or_revoke_screens(driver: Driver) -> Non
     assert driver.refused(EndScreen(screen_id=made.screen_id), elsewhere).code == "ScreenNotFound"
     driver.later(seconds=3600)
     assert driver.refused(WALL, siri).code == "StepUpNeeded"
+
+
+def test_last_seen_is_updated_once_an_hour(driver: Driver) -> None:
+    member(driver, SIRI, "administrator")
+    siri = entered(driver, SIRI)
+    check = CheckScreen(secret=driver.request(WALL, siri).secret, utility=siri.utility)
+    seen = []
+    for minutes in (0, 59, 2):
+        driver.later(minutes * 60)
+        driver.request(check)
+        seen.append(driver.request(ListScreens(), siri).items[0].seen_at)
+    assert seen[0] == seen[1] < seen[2]

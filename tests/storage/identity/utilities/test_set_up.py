@@ -195,3 +195,11 @@ def test_the_servers_operator_releases_a_lost_phone(driver: Driver) -> None:
         driver.refused(CheckSession(secret=opened.secret, portal="operator")).code == "SessionEnded"
     )
     assert driver.published("phone_released")[-1]["old_mobile"] == request.mobile
+
+
+def test_switching_a_module_off_is_audited_and_published(driver: Driver) -> None:
+    for _ in range(2):
+        driver.request(SetModules(off=["news"]), BOSS)
+    [entry] = driver.recorded("modules_set")
+    assert entry == {"before": {"modules_off": []}, "now": {"modules_off": ["news"]}}
+    assert driver.published("utility_configured")[-1]["modules_off"] == ["news"]

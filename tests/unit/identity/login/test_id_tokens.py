@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import jwt
 import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -26,7 +28,7 @@ def _known_key(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(oidc_client._caches, PROVIDER.issuer, oidc_client._ProviderCache(keys=keys))
 
 
-def verified(changes: dict[str, object]) -> dict[str, object]:
+def verified(changes: dict[str, object], access_token: str = ACCESS_TOKEN) -> dict[str, object]:
     """Verify an ID token with these changed claims; times are seconds from now."""
     now = int(clock.now().timestamp())
     claims = {
@@ -38,7 +40,7 @@ def verified(changes: dict[str, object]) -> dict[str, object]:
     } | changes
     claims |= {name: now + claims[name] for name in ("iat", "exp", "nbf") if name in claims}
     token = jwt.encode(claims, KEY, algorithm="ES256", headers={"kid": "1"})
-    answer = {"id_token": token, "access_token": ACCESS_TOKEN}
+    answer = {"id_token": token, "access_token": access_token}
     return oidc_client._verified_identity(PROVIDER, answer, "").claims
 
 
@@ -49,6 +51,7 @@ def verified(changes: dict[str, object]) -> dict[str, object]:
         {"aud": ["portal", "api"], "azp": "portal"},
         {"at_hash": ITS_HASH},
         {"iat": 20},
+        {"iat": -60, "exp": -5},
     ],
     ids=str,
 )
@@ -108,3 +111,31 @@ def test_userinfo_adds_only_the_profile_claims_that_the_token_lacks(
     claims = verified(in_token)
     profile = {name: claims[name] for name in claims.keys() - {"iss", "aud", "sub", "iat", "exp"}}
     assert profile == in_token | added
+
+
+@pytest.mark.parametrize(
+    ("description", "access_token"), [({}, ACCESS_TOKEN), ({"userinfo_endpoint": "unused"}, "")]
+)
+def test_userinfo_needs_an_endpoint_and_an_access_token(description, access_token, monkeypatch):
+    oidc_client._caches[PROVIDER.issuer].description = description
+    monkeypatch.setattr(oidc_endpoints, "userinfo", lambda *_: pytest.fail("requested"))
+    assert verified({}, access_token)["sub"] == "kari"
+
+
+def test_a_key_is_valid_only_for_its_declared_algorithm() -> None:
+    oidc_client._caches[PROVIDER.issuer].keys["1"]["alg"] = "ES384"
+    with pytest.raises(ProviderDenied):
+        verified({})
+
+
+def test_unknown_keys_are_fetched_at_most_every_ten_seconds(monkeypatch):
+    cache = oidc_client._caches[PROVIDER.issuer]
+    monkeypatch.setattr(oidc_endpoints, "discover", lambda _: {})
+    monkeypatch.setattr(oidc_endpoints, "signing_keys", Mock(side_effect=[{}, cache.keys]))
+    cache.keys = {}
+    for seconds in (100, 109):
+        monkeypatch.setattr(clock, "monotonic", Mock(return_value=seconds))
+        with pytest.raises(ProviderDenied):
+            verified({})
+    monkeypatch.setattr(clock, "monotonic", lambda: 111)
+    assert verified({})["sub"] == "kari"

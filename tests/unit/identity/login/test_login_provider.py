@@ -123,3 +123,8 @@ def test_offline_access_is_requested_unless_the_provider_does_not_offer_it() -> 
 )
 def test_token_errors_are_classified(response: dict[str, Any], cause: str) -> None:
     assert TokenError(response).cause == cause
+
+
+def test_only_a_link_for_the_roles_claim_is_an_overage() -> None:
+    assert provider().has_overage({"_claim_names": {"groups": "src1"}})
+    assert not provider().has_overage({"_claim_names": {"address": "src1"}})

@@ -24,6 +24,7 @@ def why(password: str) -> str:
         "en rød traktor i åkeren",
         "tx-Kv99wq!Lp",
         "correct horse battery",
+        "kx7fxk77fk",
         "ø" * 9 + "abcd",
     ],
 )
@@ -57,6 +58,7 @@ def test_more_than_128_characters_are_too_many() -> None:
         "qwertyuiop",
         "asdfghjkl1",
         "1q2w3e4r5t",
+        "sdfghj7890",
         "abababababab",
         "aaaaaaaaaaaa",
         "Rørlegger2026",

@@ -99,12 +99,13 @@ def confirm_firm(request: ConfirmFirm, work: Work) -> ProvenAddress:
     """Mark the firm's profile as confirmed, using the token from the yearly reminder.
 
     Also clears any bounce flag, since the reminder was delivered. Raises FirmNotFound, and
-    LinkExpired for a wrong or used link.
+    LinkExpired for a wrong, used or expired link.
     """
     record = FirmRecord.load(work, request.firm_id, request.utility, lock=True)
     known = record.known
     given = record.token_hash("confirmation", request.token)
-    if known.confirm_hash is None or not same(known.confirm_hash, given):
+    is_recent = known.reminded_at and work.now < known.reminded_at + firms.REMINDER_LIFETIME
+    if not is_recent or known.confirm_hash is None or not same(known.confirm_hash, given):
         raise LinkExpired
     known.confirmed_at, known.confirm_hash = work.now, None
     addresses.clear_bounce(work.session, known, "post")

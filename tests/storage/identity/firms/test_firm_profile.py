@@ -225,3 +225,6 @@ def test_the_annual_reminder_is_repeated_after_30_days(driver: Driver, firm_id: 
             assert remind_firms(work) == sent
     ends = datetime.fromisoformat(driver.published("firm_link_issued")[-1]["expires_at"])
     assert ends - work.now == timedelta(days=60)
+    link = followed(driver, driver.published("firm_link_issued")[-1]["email"])
+    driver.later(61 * 24 * 3600)
+    assert driver.refused(link).code == "LinkExpired"

@@ -51,7 +51,10 @@ def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str
     source = file.read_bytes()
     file.write_bytes(fault.put_into(source))
     try:
-        command = [*PYTEST, "-x", "--tb=no", *tests]
+        # A folder's tests run together, so that they set up their shared fixtures once.
+        folders = [Path(test).parent for test in tests]
+        grouped = sorted(tests, key=lambda test: folders.index(Path(test).parent))
+        command = [*PYTEST, "-x", "--tb=no", *grouped]
         ran = subprocess.run(
             command, cwd=copy, env=environment, capture_output=True, text=True, check=False
         )

@@ -33,7 +33,6 @@ class Fault:
     path: str
     node: Located
     instead: str
-    is_in_function: bool
 
     @property
     def lines(self) -> range:
@@ -119,12 +118,9 @@ def find_all(root: Path) -> list[Fault]:
 
 def find_in(path: str, source: bytes) -> Iterator[Fault]:
     """Yield every possible mutation of one file."""
-    nodes = list(ast.walk(ast.parse(source)))
-    functions = [node for node in nodes if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
-    inside = {node for function in functions for node in ast.walk(function)}
-    for node, kind in product(nodes, KINDS):
+    for node, kind in product(ast.walk(ast.parse(source)), KINDS):
         for piece, instead in kind(node):
-            yield Fault(kind.__name__.replace("_", " "), path, piece, instead, node in inside)
+            yield Fault(kind.__name__.replace("_", " "), path, piece, instead)
 
 
 def draw(faults: list[Fault], seed: int, count: int) -> list[Fault]:

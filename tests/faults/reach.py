@@ -8,6 +8,7 @@ from __future__ import annotations
 import ast
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -78,27 +79,48 @@ def report(folder: Path) -> None:
     echo(f"Missed lines and branches by file: {file}")
 
 
-def find_tests(folder: Path, fault: Fault) -> list[str]:
-    """Return the tests that cover the fault's lines, or its file for module-level code.
+def find_tests(folder: Path, fault: Fault, root: Path = ROOT) -> list[str]:
+    """Return the tests that may notice the fault, the likeliest first.
 
-    The likeliest come first: tests named after the file, then those that cover most of it.
+    A constant or a cached query is evaluated only once, so the tests that cover the fault's lines
+    are followed by those that use its definition, and by those that cover the rest of its file.
     """
-    by_line: dict[int, set[str]] = {}
-    for path in folder.iterdir():
-        notes = CoverageData(path)
-        notes.read()
-        for line, tests in notes.contexts_by_lineno(fault.path).items():
-            by_line.setdefault(line, set()).update(tests)
-    found = {test for line in fault.lines for test in by_line.get(line, ())}
-    if found and not fault.is_in_function:
-        found = {test for tests in by_line.values() for test in tests}
-    topic = Path(fault.path).stem
+    by_line = _tests_by_line(folder, fault.path)
+    covering = {test for line in fault.lines for test in by_line.get(line, ())}
+    using = set(_tests_using(folder, fault, root)) if covering else set()
+    in_file = set().union(*by_line.values()) if covering else set()
+    topics = Path(fault.path).with_suffix("").parts
 
-    def likelihood(test: str) -> tuple[bool, int, str]:
-        return topic in test, sum(test in tests for tests in by_line.values()), test
+    def likelihood(test: str) -> tuple[bool, bool, int, int, str]:
+        lines = sum(test in tests for tests in by_line.values())
+        return test in covering, test in using, sum(each in test for each in topics), lines, test
 
     static = [test for word, test in STATIC_CHECKS.items() if word in ast.unparse(fault.node)]
-    return static + sorted(found - {""}, key=likelihood, reverse=True)
+    return static + sorted((using | in_file) - {""}, key=likelihood, reverse=True)
+
+
+def _tests_by_line(folder: Path, path: str) -> dict[int, set[str]]:
+    by_line: dict[int, set[str]] = {}
+    for file in folder.iterdir():
+        notes = CoverageData(file)
+        notes.read()
+        for line, tests in notes.contexts_by_lineno(path).items():
+            by_line.setdefault(line, set()).update(tests)
+    return by_line
+
+
+def _tests_using(folder: Path, fault: Fault, root: Path) -> Iterator[str]:
+    """Yield the tests that cover a line which names the constant or function with the fault."""
+    file = root / fault.path
+    *_, definition = (x for x in ast.parse(file.read_bytes()).body if x.lineno <= fault.lines[0])
+    name = getattr(definition, "name", "") or re.split(r"\W", ast.unparse(definition))[0]
+    for user in (path for part in PRODUCT for path in (root / part).rglob("*.py")):
+        source = user.read_text("utf-8")
+        if name in source and (user == file or file.stem in source):
+            by_line = _tests_by_line(folder, str(user.relative_to(root)))
+            for number, line in enumerate(source.splitlines(), 1):
+                if re.search(rf"\b{name}\b", line):
+                    yield from by_line.get(number, ())
 
 
 if __name__ == "__main__":

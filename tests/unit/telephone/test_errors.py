@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from prometheus_client import REGISTRY
 from pydantic import SecretStr
+from twilio.base.exceptions import TwilioRestException
+from twilio.rest.api.v2010.account.message import MessageList
 
 from services.notify.delivery.providers.telephone import Provider, Telephone
 from services.notify.delivery.rules.outcome import (
@@ -106,3 +109,8 @@ def test_the_queue_is_paused_only_if_every_provider_rejects_our_account(site: Si
     assert telephone.text("12", "Hei") == NotTaken("twilio 20003")
     site.accounts(vonage_balance=0)
     assert isinstance(telephone.text(PERSON, "Hei"), AccountFault)
+
+
+def test_twilio_has_not_taken_a_message_that_it_answers_with_503(site, monkeypatch) -> None:
+    monkeypatch.setattr(MessageList, "create", Mock(side_effect=TwilioRestException(503, "")))
+    assert site.twilio().text(PERSON, "Hei", "") == NotTaken("twilio 503")

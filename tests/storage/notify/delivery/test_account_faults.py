@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
+from datetime import timedelta
 
 import pytest
 from prometheus_client import REGISTRY
@@ -13,13 +14,24 @@ from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.notify.contract.operations.deliveries import ListDeliveries
 from services.notify.contract.operations.watching import CheckWatch
-from services.notify.delivery import account_alarms
+from services.notify.delivery import account_alarms, lanes
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.messages.rendering import Mail
+from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME, Channel, Urgency
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
+from services.notify.delivery.store import account_faults, deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
-from tests.storage.notify.driver import NORAS_MOBILE, SYSTEM, UTILITY, Driver, code_issued, staff
+from tests.storage.notify.driver import (
+    NORAS_MOBILE,
+    OTHER_UTILITY,
+    SYSTEM,
+    UTILITY,
+    Driver,
+    code_issued,
+    staff,
+)
+from tests.storage.notify.locks import locked
 from tests.support import seeded
 
 PASSWORD = AccountFault("smtp 535 5.7.8", "SMTP_PASSWORD")
@@ -28,7 +40,10 @@ LINK = {"link": "https://vann.example"}
 
 
 def queue(
-    recipients: list[str], urgency: Urgency = "ordinary", channel: Channel = "email"
+    recipients: list[str],
+    urgency: Urgency = "ordinary",
+    channel: Channel = "email",
+    lifetime: timedelta | None = DEFAULT_LIFETIME,
 ) -> list[str]:
     """Queue one message for each recipient, in order."""
     message, values = (
@@ -47,7 +62,7 @@ def queue(
                 language="nb",
                 values=values,
                 trace=work.trace,
-                expires_at=work.now + DEFAULT_LIFETIME,
+                expires_at=work.now + lifetime if lifetime else None,
             )
             for recipient in recipients
         ]
@@ -116,6 +131,8 @@ def test_a_batch_that_a_slow_server_cuts_short_loses_no_attempts(
 ) -> None:
     monkeypatch.setattr(clock, "monotonic", lambda: len(driver.post.mails) * 40.0)
     queue(addresses(25), "bulk")
+    lanes.deliver_bulk()
+    assert len(driver.post.mails) == 2
     driver.deliver()
     assert {(each.state, each.attempts) for each in driver.deliveries()} == {("sent", 1)}
 
@@ -210,3 +227,68 @@ def test_the_heartbeat_stops_only_when_no_channel_can_report_the_fault(driver: D
     queue(addresses(1))
     wait(driver, 660, step=60)
     assert driver.request(CheckWatch()).late == ["provider accounts"]
+
+
+def test_a_rejected_mail_leaves_the_next_probe_to_others_for_ten_seconds(driver: Driver) -> None:
+    driver.post.planned = [PASSWORD]
+    queue(addresses(1))
+    for seconds, tries in ((0, 1), (20, 1), (6, 2)):
+        driver.later(seconds=seconds)
+        driver.deliver()
+        assert len(driver.post.mails) == tries
+
+
+def test_a_new_code_waits_15_seconds_after_a_rejection(driver: Driver) -> None:
+    driver.telephone.planned = [TOKEN]
+    driver.consume(code_issued())
+    driver.deliver()
+    driver.later(seconds=10)
+    driver.consume(code_issued())
+    assert deliveries.take_next("code", clock.now(), 1) == []
+    driver.later(seconds=6)
+    driver.deliver()
+    assert driver.deliveries()[-1].state == "sent"
+
+
+def test_only_one_worker_gets_each_accounts_probe(driver: Driver) -> None:
+    with begin(SYSTEM) as work:
+        account_faults.record(work.session, "email", PASSWORD, work.now)
+        account_faults.record(work.session, "sms", TOKEN, work.now)
+    driver.later(seconds=16)
+    with begin(SYSTEM) as work:
+        for fault in account_faults.list_all(work.session):
+            assert account_faults.take_probe(work.session, fault, work.now, early=False)
+            assert not account_faults.take_probe(work.session, fault, work.now, early=True)
+
+
+def test_resuming_does_not_wait_for_a_mail_that_another_worker_has_locked(driver: Driver) -> None:
+    driver.post.planned = [PASSWORD]
+    first, _ = queue(addresses(2))
+    driver.deliver()
+    driver.later(seconds=16)
+    with locked(Delivery, Delivery.recipient == first):
+        driver.deliver()
+    assert alarm("email", "SMTP_PASSWORD") is None
+
+
+def test_a_short_lived_mail_expires_in_a_paused_queue(driver: Driver) -> None:
+    driver.post.planned = [PASSWORD]
+    queue(addresses(1), lifetime=timedelta(hours=1))
+    wait(driver, 3601, step=3601)
+    assert driver.delivery().state == "expired"
+
+
+def test_each_utility_sees_only_its_own_waiting_mails(driver: Driver) -> None:
+    driver.post.planned = [PASSWORD]
+    queue(addresses(2))
+    driver.deliver()
+    for utility, waiting in ((UTILITY, 2), (OTHER_UTILITY, 0)):
+        [fault] = driver.request(ListDeliveries(), staff("administrator", utility=utility)).faults
+        assert fault.waiting == waiting
+
+
+def test_a_message_without_an_expiry_is_sent_after_the_pause(driver: Driver) -> None:
+    driver.post.planned = [PASSWORD]
+    queue(addresses(1), lifetime=None)
+    wait(driver, 30, step=30)
+    assert driver.delivery().state == "sent"

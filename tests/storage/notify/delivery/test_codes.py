@@ -8,14 +8,17 @@ from __future__ import annotations
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import update
 
 from services.chassis import clock
+from services.chassis.db.transaction import begin
 from services.chassis.seal import seal
 from services.chassis.wake import on_wake
 from services.identity.contract.events.secrets import LinkIssued
 from services.notify.delivery.lanes import carry_out, claim, finish
+from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.rules.outcome import Accepted, NotTaken, Refused, Unknown
-from tests.storage.notify.driver import CODE, NORAS_EMAIL, NORAS_MOBILE, Driver, code_issued
+from tests.storage.notify.driver import CODE, NORAS_EMAIL, NORAS_MOBILE, SYSTEM, Driver, code_issued
 from tests.support.waiting import Worker
 
 TOKEN = "xxTOKENxxTOKENxx"
@@ -180,3 +183,11 @@ def test_late_result_of_a_timed_out_worker_is_recorded(driver: Driver) -> None:
     finish(task, Accepted("SMlate"))
     assert driver.delivery().state == "failed"
     assert driver.delivery().provider_id == "SMlate"
+
+
+def test_a_code_whose_secret_is_erased_fails_without_an_sms(driver: Driver) -> None:
+    driver.consume(code_issued())
+    with begin(SYSTEM) as work:
+        work.session.execute(update(Delivery).values(sealed=None))
+    driver.deliver()
+    assert (driver.delivery().state, driver.telephone.texts) == ("failed", [])

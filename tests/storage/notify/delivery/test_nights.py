@@ -14,7 +14,8 @@ from services.notify.delivery import locked_delivery
 from services.notify.delivery.rules.outcome import NotTaken
 from services.notify.settings import TextHours
 from tests.storage.notify.case_events import happened
-from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver
+from tests.storage.notify.delivery.test_account_faults import queue
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver, code_issued
 
 NIGHTS = TextHours(texts_from_hour=7, texts_until_hour=21)
 
@@ -87,3 +88,10 @@ def test_security_alerts_ignore_quiet_hours(midnight: Driver) -> None:
     )
     midnight.deliver()
     assert [to for to, _ in midnight.telephone.texts] == [NORAS_MOBILE]
+
+
+def test_codes_and_emergencies_ignore_quiet_hours(midnight: Driver) -> None:
+    midnight.consume(code_issued())
+    queue([NORAS_MOBILE], "emergency", "sms")
+    midnight.deliver()
+    assert len(midnight.telephone.texts) == 2

@@ -15,6 +15,7 @@ from services.notify.contract.operations.preferences import (
     SetPreferences,
 )
 from services.notify.delivery import sweeps as delivery_sweeps
+from services.notify.delivery.model.preferences import Gathered
 from services.notify.delivery.store import preferences
 from services.notify.settings import TextHours
 from tests.storage.notify.case_events import CASE, NUMBER, happened
@@ -28,6 +29,7 @@ from tests.storage.notify.driver import (
     Driver,
     staff,
 )
+from tests.storage.notify.locks import locked
 
 AS_NORA = Actor(audience="contractor", user_id=NORA, name="Nora", firm_id="muffe", utility=UTILITY)
 
@@ -109,3 +111,19 @@ def test_the_sites_quiet_hours_apply_also_after_muting_a_case(known: Driver, mon
     for request in (GetPreferences(), MuteCase(case_id=CASE)):
         wishes = known.request(request, AS_NORA).wishes
         assert (wishes.quiet_until, wishes.quiet_from) == (9, 18)
+
+
+def test_digest_that_another_worker_has_locked_is_skipped(known: Driver) -> None:
+    known.request(SetPreferences(gathered=True), AS_NORA)
+    known.consume(happened(SupplementAccepted, letter=1))
+    known.later(days=10)
+    with locked(Gathered), begin(SYSTEM) as work:
+        assert delivery_sweeps.send_digests(work) == 0
+    with begin(SYSTEM) as work:
+        assert delivery_sweeps.send_digests(work) == 1
+
+
+def test_mail_about_new_work_is_a_choice_for_staff_only(driver: Driver) -> None:
+    driver.know_nora(person_id="vakt", staff_of=[UTILITY], staff_roles=["caseworker"])
+    assert driver.request(GetPreferences(), staff("caseworker")).wishes.new_work is True
+    assert driver.request(GetPreferences(), AS_NORA).wishes.new_work is None

@@ -306,7 +306,15 @@ def test_in_production_nothing_is_sent_without_encryption(healed: Outside, numbe
 @pytest.mark.parametrize("to", ["en\r\nRCPT TO:<to@muffe.example>", "æøå@muffe.example"])
 def test_unencodable_address_is_rejected(healed: Outside, to: str) -> None:
     answer = mail_client(healed.smtp_port).send(to, MAIL, delivery_id="d1", sender="Vann")
-    assert isinstance(answer, Refused)
+    assert answer == Refused("not an address", bad_address=True)
+
+
+def test_subject_with_a_line_break_is_rejected(healed: Outside) -> None:
+    office, mail = (
+        mail_client(healed.smtp_port),
+        replace(MAIL, subject="Sak\nBcc: to@muffe.example"),
+    )
+    assert isinstance(office.send("en@muffe.example", mail, delivery_id="d1", sender="V"), Refused)
 
 
 def test_norwegian_domain_is_idna_encoded(healed: Outside, number: str) -> None:

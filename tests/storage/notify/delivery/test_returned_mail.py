@@ -5,14 +5,16 @@ Replies get an automatic answer.
 
 from __future__ import annotations
 
+import imaplib
 from collections.abc import Iterator
 from email.message import EmailMessage
+from unittest.mock import Mock
 
 import pytest
 from prometheus_client import REGISTRY
 from pydantic import SecretStr
 from sqlalchemy import create_engine
-from sqlalchemy.exc import OperationalError
+from sqlalchemy.exc import DataError, OperationalError
 from sqlalchemy.orm import sessionmaker
 
 from deploy.sandbox.portal_mailbox import PortalMailbox
@@ -22,6 +24,7 @@ from services.chassis.db import transaction
 from services.notify.contract.operations.deliveries import ListDeliveries, ListFailedDeliveries
 from services.notify.delivery.inbound import mailbox
 from services.notify.delivery.providers import imap
+from services.notify.delivery.providers.mail_tls import LoginFailed
 from services.notify.settings import MailboxAccount, MailSettings
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.delivery.test_account_faults import alarm
@@ -247,3 +250,30 @@ def test_a_rejected_login_is_not_repeated_until_its_probe_is_due(known, mails, m
     assert mailbox.read_inbox() == 0
     known.later(seconds=16)
     assert mailbox.read_inbox() == 1
+
+
+def test_an_unavailable_mailbox_raises_no_account_alarm(driver, mails, monkeypatch):
+    outage = imaplib.IMAP4.error("[UNAVAILABLE] Try again later")
+    monkeypatch.setattr(imaplib.IMAP4, "login", Mock(side_effect=outage))
+    with pytest.raises(LoginFailed):
+        mailbox.read_inbox()
+    assert alarm("inbox", "INBOX") is None
+
+
+def test_a_login_without_rights_to_the_mailbox_raises_the_alarm(driver, mails, monkeypatch):
+    monkeypatch.setattr(imaplib.IMAP4, "select", Mock(return_value=("NO", [b"Not connected"])))
+    assert mailbox.read_inbox() == 0
+    assert alarm("inbox", "INBOX") == 1
+
+
+def test_a_refused_search_is_not_read_as_an_empty_mailbox(driver, mails, monkeypatch):
+    monkeypatch.setattr(imaplib.IMAP4, "uid", Mock(return_value=("NO", [b""])))
+    with pytest.raises(imaplib.IMAP4.error, match="SEARCH"):
+        mailbox.read_inbox()
+
+
+def test_a_mail_whose_content_the_database_rejects_is_set_aside(driver, mails, monkeypatch):
+    monkeypatch.setattr(mailbox, "handle", Mock(side_effect=DataError("", None, ValueError())))
+    mail = mails.deliver(bounce_of("none"))
+    mailbox.read_inbox()
+    assert mail.is_flagged

@@ -83,9 +83,12 @@ def test_only_an_emergency_ignores_retry_after(
     driver.telephone.planned = [NotTaken("twilio 20429", retry_after=300)]
     queue([NORAS_MOBILE], urgency, "sms")
     driver.deliver()
-    driver.later(seconds=100)
+    driver.later(seconds=290)
     driver.deliver()
     assert len(driver.telephone.texts) == tries
+    driver.later(seconds=11)
+    driver.deliver()
+    assert len(driver.telephone.texts) == 2
 
 
 def test_many_ordinary_sms_leave_slowly_and_an_emergency_at_once(
@@ -125,3 +128,25 @@ def test_a_code_expires_in_the_providers_queue_too(
     driver.deliver()
     [form] = sent
     assert 300 < form["validity_period"] <= 600
+
+
+def test_a_backlog_of_missed_slots_is_not_sent_at_once(
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TEXTS_A_MINUTE", "10")
+    text_pace.cache_clear()
+    queue([f"+479990{number:04}" for number in range(100, 112)], channel="sms")
+    driver.deliver()
+    driver.later(seconds=105)  # the last slot was at 42 s
+    driver.deliver()
+    assert len(driver.telephone.texts) == 10
+
+
+def test_a_retry_waits_for_a_new_slot(driver: Driver, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("TEXTS_A_MINUTE", "1")
+    text_pace.cache_clear()
+    driver.telephone.planned = [*(Accepted(f"SM{n}") for n in range(4)), NotTaken("not reached")]
+    queue([f"+479990{number:04}" for number in range(100, 105)], channel="sms")
+    for sent in (5, 6):
+        wait(driver, 31, step=31)
+        assert len(driver.telephone.texts) == sent

@@ -15,10 +15,13 @@ from services.notify.contract.operations.taking import AcknowledgeByText, Acknow
 from services.notify.contract.operations.watching import CheckWatch
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.incidents import sweeps
+from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.rules.weekly_test import WeeklyTest
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver
 from tests.storage.notify.duty_roster import ADA, BIRK, deliver, last_texts, officer, roster, rotate
 from tests.storage.notify.incidents.test_incidents import REFERENCE, escalate, report
+from tests.storage.notify.locks import locked
+from tests.storage.notify.test_modules import switch_off
 
 __all__ = ["roster"]
 
@@ -63,6 +66,9 @@ def test_acknowledging_closes_the_drill_and_it_is_not_counted(weekly: Driver) ->
     sweep(weekly)
     answer = weekly.request(AcknowledgeByText(phone=ADA, at=clock.now()))
     assert (answer.outcome, answer.said) == ("taken", "Varslingen virker.")
+    assert "report_taken" not in [each.message for each in weekly.deliveries()]
+    with locked(Incident):
+        assert sweep(weekly) == 0
     sweep(weekly)
     ended = only(weekly)
     assert (ended.state, ended.acknowledged_by, ended.note) == (
@@ -79,8 +85,9 @@ def test_acknowledging_closes_the_drill_and_it_is_not_counted(weekly: Driver) ->
 
 def test_leader_is_notified_once_of_an_unacknowledged_drill(weekly: Driver) -> None:
     sweep(weekly)
+    weekly.later(minutes=9)
     assert escalate(weekly) == 0
-    weekly.later(minutes=11)
+    weekly.later(minutes=2)
     assert [escalate(weekly), escalate(weekly)] == [1, 0]
     assert [phone for phone, _ in weekly.telephone.rings] == [ADA, BIRK]
     assert "Ingen på vakt tok" in weekly.telephone.texts[-1][1]
@@ -117,3 +124,14 @@ def test_incident_acknowledged_before_paging_is_not_late(roster: Driver) -> None
     roster.later(seconds=61)
 
     assert roster.request(CheckWatch()).late == []
+
+
+@pytest.mark.parametrize(("minutes", "started"), [(58, 1), (61, 0)])
+def test_drill_starts_at_most_an_hour_late(weekly: Driver, minutes: int, started: int) -> None:
+    weekly.later(minutes=minutes - clock.now().minute)
+    assert sweep(weekly) == started
+
+
+def test_no_drill_starts_while_the_duty_centre_is_off(weekly: Driver) -> None:
+    switch_off(weekly, "duty_centre")
+    assert sweep(weekly) == 0

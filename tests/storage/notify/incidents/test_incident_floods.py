@@ -19,12 +19,14 @@ from services.notify.contract.types.incidents import IncidentRow
 from services.notify.contract.types.on_call import OnCall
 from services.notify.delivery.rules.call_limits import MAX_BATCHED_CALLS, MAX_CALLS
 from services.notify.delivery.rules.outcome import NotTaken, Refused
+from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.store import incident_list, incidents
 from services.notify.incidents.sweeps import escalate_incidents
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, code_issued, staff
 from tests.storage.notify.incidents.test_incidents import DUTY, FIRST, SECOND, SEED, watch
 from tests.storage.notify.incidents.test_incidents import report as burst_main
 from tests.storage.notify.incidents.test_taking import hang_up
+from tests.storage.notify.locks import locked
 
 __all__ = ["watch"]
 
@@ -328,3 +330,17 @@ def test_log_shows_a_shared_call_but_no_earlier_calls(watch: Driver) -> None:
     assert watch.telephone.rings[-1] == (SECOND, "OLD")
     log = watch.request(GetIncident(reference="NEW"), DUTY).log
     assert [entry.phone for entry in log if entry.kind == "ring"] == [FIRST, SECOND]
+
+
+def test_new_report_is_paged_without_waiting_for_a_locked_incident(watch: Driver) -> None:
+    report(watch, "S-9", "S", 9)
+    watch.later(seconds=11)
+    with locked(Incident):
+        send(watch, "REAL", "T")
+    assert (watch.telephone.rings, watch.telephone.more) == ([(FIRST, "REAL")], [0])
+
+
+def test_reports_without_a_source_are_not_counted_as_one_network(watch: Driver) -> None:
+    for reference in ("ONE", "TWO"):
+        report(watch, reference, "")
+    assert [row.same_source for row in rows(watch).values()] == [0, 0]

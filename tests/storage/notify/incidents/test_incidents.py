@@ -83,7 +83,7 @@ def test_first_on_call_is_called_and_texted_immediately(watch: Driver) -> None:
 def test_duplicate_report_does_not_page_again(watch: Driver) -> None:
     first = watch.request(report())
     watch.deliver()
-    again = watch.request(report(reported_at=clock.now()))
+    again = watch.request(report(reported_at=clock.now() + timedelta(hours=23)))
     watch.deliver()
     assert again.reported_at == first.reported_at
     assert len(watch.telephone.rings) == 1
@@ -348,7 +348,7 @@ def test_an_auditor_reads_incidents_and_changes_none(watch: Driver) -> None:
 
 def test_a_report_with_an_old_incidents_reference_is_a_new_incident(watch: Driver) -> None:
     watch.request(
-        report(reported_at=clock.now() - timedelta(days=8)).model_copy(update={"taken": True})
+        report(reported_at=clock.now() - timedelta(hours=25)).model_copy(update={"taken": True})
     )
     request = report()
     first, repeated = watch.request(request), watch.request(request)

@@ -140,6 +140,8 @@ def test_logbook_filters_by_date_and_lists_joined_reports_once(watch: Driver) ->
         at = local(2026, 3, 10 + days, 12)
         watch.request(report(reference=reference, source=reference, reported_at=at))
     watch.request(JoinIncidents(reference="A-333333", into=REFERENCE), DUTY)
+    noon = local(2026, 3, 10, 12)
+    watch.request(report(reference="A-555555", utility=OTHER_UTILITY, reported_at=noon))
 
     read = watch.request(ReadLogbook(since=day, until=day), DUTY).items
 

@@ -134,3 +134,11 @@ def test_both_kinds_of_sms_share_the_utilitys_limit(watch: Driver) -> None:
         reference = link(watch, number, f"+47900001{number:02}", source=f"source {number}")
         watch.request(AcknowledgeIncident(reference=reference), DUTY)
     assert len(texts_sent(watch)) == 30
+
+
+def test_a_number_gets_another_status_link_after_an_hour(watch: Driver) -> None:
+    watch.know_nora()
+    for number, (minutes, links) in enumerate([(0, 1), (59, 1), (2, 2)]):
+        watch.later(minutes=minutes)
+        link(watch, number, "+4790000010")
+        assert [each.message for each in watch.deliveries()].count("report_received") == links

@@ -40,7 +40,9 @@ def test_officer_put_on_call_after_the_report_is_paged(driver: Driver) -> None:
     driver.request(report())
     assert escalate(driver) == 0
     driver.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
-    driver.later(minutes=1, seconds=1)
+    driver.later(seconds=50)
+    assert escalate(driver) == 0
+    driver.later(seconds=11)
     escalate(driver)
     assert driver.telephone.rings == [(FIRST, REFERENCE)]
 

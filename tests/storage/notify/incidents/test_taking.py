@@ -14,6 +14,7 @@ from services.notify.contract.operations.taking import (
     PassOnIncident,
 )
 from services.notify.contract.types.emergencies import Place, Reporter
+from services.notify.delivery.model.deliveries import Delivery
 from tests.storage.notify.driver import OTHER_UTILITY, UTILITY, Driver
 from tests.storage.notify.incidents.test_incidents import (
     DUTY,
@@ -25,6 +26,7 @@ from tests.storage.notify.incidents.test_incidents import (
     row,
     watch,
 )
+from tests.storage.notify.locks import locked
 
 __all__ = ["watch"]
 
@@ -50,7 +52,7 @@ def test_unacknowledged_critical_call_escalates_within_a_minute(
     hang_up(watch)
     watch.later(seconds=20)
     assert escalate(watch) == 0
-    watch.later(seconds=40)
+    watch.later(seconds=11)
     escalate(watch)
     assert [to for to, _ in watch.telephone.rings] == rung
 
@@ -166,7 +168,9 @@ def test_reply_from_a_phone_that_was_not_paged_reveals_nothing(watch: Driver) ->
     reported = watch.request(texted("+4799900077"))
     assert (reported.outcome, reported.said) == ("not_on_call", "")
     assert row(watch).state == "reported"
-    watch.later(days=2)
+    watch.later(hours=23)
+    assert watch.request(texted()).outcome == "taken"
+    watch.later(hours=2)
     assert watch.request(texted()).outcome == "not_on_call", "the phone was told of it long ago"
 
 
@@ -216,3 +220,21 @@ def test_key_press_ignores_unknown_and_other_utilities_incidents(watch: Driver) 
     pressed = AcknowledgeIncident(reference=REFERENCE, phone=FIRST)
     assert watch.refused(pressed, Actor(utility=OTHER_UTILITY)) == "IncidentNotFound"
     assert row(watch).state == "reported"
+
+
+@pytest.mark.parametrize(("minutes", "is_sent"), [(9, True), (11, False)])
+def test_answer_to_a_reply_expires_after_ten_minutes(
+    watch: Driver, minutes: int, is_sent: bool
+) -> None:
+    watch.request(report())
+    answer = watch.request(texted().model_copy(update={"answer": True})).said
+    watch.later(minutes=minutes)
+    watch.deliver()
+    assert ((FIRST, answer) in watch.telephone.texts) == is_sent
+
+
+def test_acknowledging_does_not_wait_for_a_worker_that_has_locked_the_call(watch: Driver) -> None:
+    watch.request(report())
+    watch.deliver()
+    with locked(Delivery):
+        assert watch.request(AcknowledgeIncident(reference=REFERENCE), DUTY).state == "acknowledged"

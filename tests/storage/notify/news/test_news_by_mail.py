@@ -224,3 +224,11 @@ def test_confirmed_subscriber_stays_subscribed_and_gets_no_duplicate(driver: Dri
         assert news_sweeps.purge_unconfirmed_readers(work) == 0
     driver.request(PublishNews(slug="nedetid"), EDITOR)
     assert mailed(driver) == [], "to whoever came later it is no news"
+
+
+@pytest.mark.parametrize(("hours", "mails"), [(47, 1), (49, 0)])
+def test_backdated_article_is_mailed_for_two_days(driver: Driver, hours: int, mails: int) -> None:
+    driver.request(ASK)
+    driver.request(ConfirmNews(secret=secret_of(driver)))
+    publish(driver, "nedetid", published_at=clock.now() - timedelta(hours=hours))
+    assert len(mailed(driver)) == mails

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from services.cases.contract.events.completion import NoticeAccepted
 from services.cases.contract.events.decisions import DecisionRecorded, StatementGiven
 from services.cases.contract.events.deficiencies import (
     InformationRequested,
@@ -14,6 +15,7 @@ from services.cases.contract.events.deficiencies import (
     SupplementSent,
 )
 from services.cases.contract.events.freezes import FreezeChanged
+from services.cases.contract.events.journal import CaseDisposed
 from services.cases.contract.events.life import (
     CaseAssigned,
     CaseCreated,
@@ -22,6 +24,7 @@ from services.cases.contract.events.life import (
     CaseWithdrawn,
 )
 from services.cases.contract.events.parties import FirmReplaced
+from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.enums import FreezeState
 from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
 from services.chassis.db.transaction import begin
@@ -346,3 +349,32 @@ def test_case_notifications_go_to_the_current_firm(known: Driver) -> None:
     known.consume(happened(FirmReplaced, revision=9, firm=now, before=before, why="merged"))
     with begin(SYSTEM) as work:
         assert work.session.get_one(CaseParty, CASE).firm_id == "sluk"
+
+
+def test_caseworker_is_not_notified_of_a_cancelled_registration(known: Driver) -> None:
+    known.consume(happened(CaseWithdrawn, cancelled=True))
+    assert "sara@vann.example" not in mailed(known)
+
+
+def test_notice_of_finished_work_gets_only_the_closing_message(known: Driver) -> None:
+    for rule in (None, RuleRef(rule_id="r1", version=1, name="Små arbeider")):
+        known.consume(happened(NoticeAccepted, rule=rule, completed_on=DUE.date()))
+    assert {each.message for each in known.deliveries() if each.case_id} == {"notice_closed"}
+
+
+def test_disposal_erases_the_cases_messages_and_stops_those_that_wait(known: Driver) -> None:
+    known.consume(happened(SupplementAccepted, letter=1))
+    known.deliver()
+    for case_id in (CASE, "another"):
+        known.consume(happened(SupplementAccepted, letter=2, case_id=case_id))
+    known.consume(CaseDisposed(case_id=CASE, number=NUMBER, rule_id="rule"))
+    left = {
+        (each.case_id, each.state, each.recipient) for each in known.deliveries() if each.case_id
+    }
+    assert left == {(CASE, "sent", ""), (CASE, "expired", ""), ("another", "waiting", NORAS_EMAIL)}
+
+
+def test_event_that_arrives_after_the_cases_disposal_notifies_nobody(known: Driver) -> None:
+    known.consume(CaseDisposed(case_id=CASE, number=NUMBER, rule_id="rule"))
+    known.consume(happened(SupplementAccepted, letter=1))
+    assert mailed(known) == {}

@@ -68,3 +68,9 @@ def test_answer_is_mailed_to_the_caseworker(known: Driver) -> None:
 
     assert set(mails) == {SARA}
     assert "Geir Godkjenner har svart for Drift" in mails[SARA]
+
+
+def test_member_whose_address_is_the_units_mailbox_gets_one_mail(known: Driver) -> None:
+    known.consume(colleague("geir", "approver"))
+    known.consume(OpinionRequested(**REQUEST, recipient_ids=["geir"], mailbox=GEIR.title()))
+    assert set(mailed(known)) == {GEIR}

@@ -25,6 +25,7 @@ from services.cases.contract.events.orders import (
     OrderReopened,
     OrderRouted,
     OrderWindow,
+    Outage,
     UrgentOrderRegistered,
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
@@ -232,6 +233,9 @@ def test_zone_mail_names_the_ordering_firm_and_the_change(known: Driver) -> None
 def test_firm_is_notified_when_the_crew_is_called_off(known: Driver) -> None:
     fields = {"reason": "Feil adresse", "zone_email": ZONE_EMAIL}
     known.consume(happened(OrderCancelled, order=order(), **fields))
+    known.consume(
+        happened(OrderCancelled, order=order(), called_off=True, by_contact=True, **fields)
+    )
     known.deliver()
     assert known.telephone.texts == [], "the firm cancelled it and knows"
     known.consume(
@@ -323,3 +327,31 @@ def test_one_message_confirms_the_shut_off_and_its_turn_on(known: Driver) -> Non
         assert "Vannet settes på igjen onsdag 30. desember" in text
         assert "Dere må varsle de berørte" in text
         assert "tirsdag 29. desember" in text
+
+
+def test_corrected_time_of_a_shut_off_includes_its_turn_on(known: Driver) -> None:
+    on = OrderWindow(starts_at=local(2026, 12, 30, 13), ends_at=local(2026, 12, 30, 14))
+    known.consume(
+        happened(OrderPlanned, order=order(), turn_on=on, before=TUESDAY, told_wrong_time=True)
+    )
+    known.deliver()
+    [(_, words)] = known.telephone.texts
+    assert "Vannet settes på igjen onsdag 30. desember" in words
+
+
+def test_case_with_shielded_text_is_quoted_to_staff_only(known: Driver) -> None:
+    fields = {"reason": "Naboen klaget", "has_withheld": True}
+    known.consume(happened(OrderRejected, order=order(), **fields))
+    known.consume(happened(OrderCancelled, order=order(), zone_email=ZONE_EMAIL, **fields))
+    known.deliver()
+    mails = {to: mail.text for to, mail in known.post.mails}
+    assert "Naboen klaget" in mails[ZONE_EMAIL]
+    assert "Naboen klaget" not in mails[NORAS_EMAIL]
+    assert "B-2026-000012" in mails[NORAS_EMAIL]
+
+
+def test_undone_turn_on_sends_one_message_that_the_water_is_off(known: Driver) -> None:
+    unknown = dict.fromkeys(("starts_at", "ends_at", "lat", "lon"))
+    off = Outage(order_id="order-0", phase="off", end_confirmed=False, radius_metres=100, **unknown)
+    known.consume(happened(OrderReopened, order=order(kind="turn_on"), outages=[off]))
+    assert {each.message for each in known.deliveries() if each.case_id} == {"turn_on_reopened"}

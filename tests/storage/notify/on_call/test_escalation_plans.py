@@ -40,6 +40,8 @@ def test_only_non_critical_plans_may_be_sms_only(roster: Driver) -> None:
     slow = [EscalationStep(line="first", minutes=16)]
     late = SetEscalationPlan(severity=1, steps=slow)
     assert roster.refused(late, officer("ada")) == "InvalidRequest"
+    longest = [EscalationStep(line="first", minutes=15)]
+    roster.request(SetEscalationPlan(severity=1, steps=longest), officer("ada"))
     roster.request(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
     roster.request(report(severity=4))
     roster.deliver()

@@ -217,6 +217,10 @@ def test_roster_accepts_only_duty_officers_and_future_times(roster: Driver) -> N
         line="first", starts_at=in_hours(-2), ends_at=in_hours(-1), person_id="birk"
     )
     assert roster.refused(over, ada) == "BadInterval"
+    last_day = {"starts_at": in_hours(364 * 24), "ends_at": in_hours(365 * 24)}
+    roster.request(over.model_copy(update=last_day), ada)
+    too_far = over.model_copy(update={"ends_at": in_hours(367 * 24)})
+    assert roster.refused(too_far, ada) == "BadInterval"
 
 
 def test_the_lifeline_knows_the_shifts_ahead(roster: Driver, tmp_path: object) -> None:
@@ -232,9 +236,10 @@ def test_the_lifeline_knows_the_shifts_ahead(roster: Driver, tmp_path: object) -
 
 
 def test_shifts_are_republished_before_the_lifelines_copy_runs_out(roster: Driver) -> None:
+    roster.later(days=27)
     with begin(SYSTEM) as work:
         assert announce_coming_shifts(work) == 0
-    roster.later(days=29)
+    roster.later(days=2)
     with begin(SYSTEM) as work:
         assert announce_coming_shifts(work) == 1
         assert announce_coming_shifts(work) == 0
@@ -284,3 +289,25 @@ def test_a_substitute_is_on_the_roster_only_until_it_is_over(roster: Driver) -> 
 
     assert first_shifts(roster).items[0].overrides == []
     assert len(roster.emitted("on_call_changed")) == before, "nobody else is rung for it"
+
+
+@pytest.mark.parametrize(("minutes", "calls"), [(4, 1), (6, 0)])
+def test_requested_test_call_expires_after_five_minutes(
+    roster: Driver, minutes: int, calls: int
+) -> None:
+    roster.request(AskTestCall(), officer("cato"))
+    roster.later(minutes=minutes)
+    roster.deliver()
+    assert len(roster.telephone.rings) == calls
+
+
+@pytest.mark.parametrize(("days", "is_near"), [(55, True), (57, False)])
+def test_next_holder_and_unreachable_officers_are_found_eight_weeks_ahead(
+    roster: Driver, days: int, is_near: bool
+) -> None:
+    know(roster, "ada", person_id="dag", mobile="+4799900024")
+    rotate(roster, "second", "dag", begins=in_hours(days * 24).astimezone(OSLO))
+    following = roster.request(GetOnCall(), officer("ada")).next
+    assert ("second" in [each.line for each in following]) == is_near
+    know(roster, "ada", 2, person_id="dag", mobile=None)
+    assert (CATO in last_texts(roster)) == is_near

@@ -20,7 +20,9 @@ from services.notify.contract.operations.issues import (
 )
 from services.notify.contract.types.issues import Circumstances
 from services.notify.problem_reports import sweeps as problem_reports_sweeps
+from services.notify.problem_reports.model import Issue
 from tests.storage.notify.driver import NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Driver, staff
+from tests.storage.notify.locks import locked
 from tests.storage.notify.seminars.builders import firm
 
 ADMINISTRATOR = staff("administrator")
@@ -144,6 +146,8 @@ def test_erasure_anonymises_issues_and_settled_ones_are_purged_at_180_days(known
     with begin(SYSTEM) as work:
         assert problem_reports_sweeps.purge_issues(work) == 0
     known.later(days=2)
+    with locked(Issue), begin(SYSTEM) as work:
+        assert problem_reports_sweeps.purge_issues(work) == 0, "it may be being reopened"
     with begin(SYSTEM) as work:
         assert problem_reports_sweeps.purge_issues(work) == 1
     assert known.emitted("issue_forgotten") == [{"reference": settled}]
@@ -171,6 +175,13 @@ def test_joined_issue_is_listed_published_and_retained_with_its_parent(driver: D
     with begin(SYSTEM) as work:
         problem_reports_sweeps.purge_issues(work)
     assert driver.emitted("issue_forgotten") == [{"reference": no_fault}]
+
+
+def test_issues_are_paginated_newest_first(driver: Driver) -> None:
+    references = [driver.request(report(f"Feil {number}")).reference for number in range(3)]
+    first = driver.request(ListIssues(limit=2), ADMINISTRATOR)
+    rest = driver.request(ListIssues(cursor=first.next), ADMINISTRATOR)
+    assert [each.reference for each in (*first.items, *rest.items)] == references[::-1]
 
 
 def administrator_at(utility: str) -> PersonChanged:

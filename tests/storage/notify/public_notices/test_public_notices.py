@@ -22,11 +22,13 @@ from services.notify.contract.operations.public_notices import (
 )
 from services.notify.contract.references import NOTICE
 from services.notify.contract.types.public_notices import PublicNoticeView, WhichNotices
+from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.sweeps import call_about_notices
 from tests.storage.notify.case_events import FIRM_EMAIL, approved, registered
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, staff
 from tests.storage.notify.duty_roster import deliver
 from tests.storage.notify.incidents.test_incidents import REFERENCE, report
+from tests.storage.notify.locks import locked
 
 VERA = staff("duty_officer")
 SONJA = staff("zone_operator").model_copy(update={"user_id": "sonja", "name": "Sonja Sone"})
@@ -223,7 +225,9 @@ def test_releasers_are_called_while_a_boil_water_notice_is_pending(driver: Drive
 
     sonja = ("+4799900022", NOTICE)
     assert ring(4) == []
-    assert ring(2) == ring(1) == [sonja]
+    with locked(PublicNotice):
+        assert ring(2) == [], "someone is editing or publishing it"
+    assert ring(0) == ring(1) == [sonja]
     assert ring(5) == [sonja, sonja]
     publish(driver, draft, SONJA)
     assert ring(5) == [sonja, sonja]
@@ -332,3 +336,11 @@ def test_older_notices_are_paginated(driver: Driver) -> None:
     rest = driver.request(request.model_copy(update={"cursor": page.next}))
     assert [each.area for each in (*page.items, *rest.items)] == ["Gate 2", "Gate 1", "Gate 0"]
     assert rest.next is None
+
+
+def test_acute_closure_without_an_order_or_incident_ends_at_its_expected_time(
+    driver: Driver,
+) -> None:
+    write_and_publish(driver, closure(kind="acute_closure"))
+    driver.later(hours=4)
+    assert shown(driver) == []

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from services.chassis.messages import InvalidRequest
 from services.notify.contract.operations.public_notices import (
     DiscardPublicNotice,
     GetOrderNotice,
@@ -107,11 +108,16 @@ def test_edited_draft_waits_for_a_postponed_order(drafted: Driver) -> None:
     assert [(each.area, each.starts_at) for each in notices(drafted)] == [("Torget", at(7, 8))]
     drafted.consume(changed(13, "cancelled"))
     assert shown(drafted, "drafts", SONJA) == texts(drafted) == []
+    assert drafted.audit_log("public_notice") == [
+        ("public_notice_written", {"kind": "planned_closure", "area": "Storgata"}),
+        ("public_notice_written", {"kind": "planned_closure", "area": "Torget"}),
+        ("public_notice_discarded", {"kind": "planned_closure"}),
+    ]
 
 
 def test_discarded_draft_returns_only_with_a_new_time(drafted: Driver) -> None:
     drafted.request(DiscardPublicNotice(notice_id=notices(drafted)[0].notice_id), SONJA)
-    drafted.consume(changed(11, ends_at=at(6, 14)))
+    drafted.consume(changed(11, ends_at=at(6, 14), end_confirmed=True))
     assert notices(drafted) == []
     drafted.consume(changed(12, starts_at=at(7, 8)))
     assert shown(drafted, "drafts", SONJA) == ["planned_closure"]
@@ -164,6 +170,7 @@ def test_water_is_back_only_when_the_turn_on_is_done(announced: Driver) -> None:
     announced.consume(changed(14, "restored"))
     assert "Vannet er tilbake: Storgata" in texts(announced)[0]
     assert shown(announced) == ["water_back"]
+    assert "ved en feil" not in notices(announced)[0].lead["nb"]
 
 
 def test_shut_off_reported_after_the_announced_end_is_not_announced(announced: Driver) -> None:
@@ -172,6 +179,8 @@ def test_shut_off_reported_after_the_announced_end_is_not_announced(announced: D
     set_time(announced, at(6, 15))
     announced.consume(changed(12, "off", starts_at=at(6, 15)))
     assert texts(announced) == []
+    announced.consume(changed(13, starts_at=at(7, 8)))
+    assert "ved en feil" not in texts(announced)[0], "there is nothing to retract"
 
 
 def test_undoing_an_early_shut_off_restores_the_times_that_staff_published(drafted: Driver) -> None:
@@ -278,3 +287,43 @@ def test_water_is_not_back_where_another_shut_off_lasts(announced: Driver, overl
     announced.consume(changed(11, "restored"))
     assert len(texts(announced)) == (0 if overlaps else 1)
     assert ("Torget" in notices(announced)[0].lead["nb"]) is overlaps
+
+
+def test_shut_off_at_exactly_the_planned_time_is_announced(announced: Driver) -> None:
+    set_time(announced, at(6, 8))
+    announced.consume(changed(11, "off"))
+    assert shown(announced) == ["acute_closure"]
+
+
+@pytest.mark.parametrize("was_planned", [True, False])
+def test_shut_off_that_is_undone_and_moved_gets_the_new_day(
+    drafted: Driver, was_planned: bool
+) -> None:
+    if was_planned:
+        publish(drafted, notices(drafted)[0])
+    drafted.consume(changed(11, "off", starts_at=at(3, 12)))
+    if not was_planned:
+        publish(drafted, notices(drafted)[0])
+    drafted.consume(changed(12, starts_at=at(7, 9)))
+    assert notices(drafted)[0].starts_at == at(7, 9)
+
+
+@pytest.mark.parametrize(
+    ("phase", "start"), [("confirmed", at(6, 15)), ("off", at(6, 15)), ("confirmed", at(5, 8))]
+)
+def test_draft_drops_an_end_that_does_not_fit_the_new_start(drafted, phase, start) -> None:
+    edit(drafted, ends_at=at(6, 15))
+    drafted.consume(changed(11, phase, starts_at=start))
+    assert notices(drafted)[0].ends_at is None
+
+
+def test_end_that_staff_wrote_outlasts_a_withdrawn_turn_on(drafted: Driver) -> None:
+    drafted.consume(changed(11, ends_at=at(6, 14), end_confirmed=True))
+    edit(drafted, ends_at=at(6, 15))
+    drafted.consume(changed(12))
+    assert notices(drafted)[0].ends_at == at(6, 15)
+
+
+def test_draft_that_becomes_a_flood_notice_needs_an_end(drafted: Driver) -> None:
+    with pytest.raises(InvalidRequest):
+        edit(drafted, kind="flood")

@@ -13,7 +13,9 @@ from services.notify.contract.types.public_notices import PublicNoticeView
 from services.notify.public_notices import alerts, areas
 from services.notify.public_notices.sweeps import purge_unconfirmed_subscriptions
 from services.notify.settings import TextHours
+from tests.storage.notify.delivery.test_account_faults import queue
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, Driver
+from tests.storage.notify.locks import during
 from tests.storage.notify.public_notices.residents import (
     LAT,
     LON,
@@ -26,7 +28,11 @@ from tests.storage.notify.public_notices.residents import (
     subscribe,
     texts,
 )
-from tests.storage.notify.public_notices.test_public_notices import closure, write_and_publish
+from tests.storage.notify.public_notices.test_public_notices import (
+    NEIGHBOUR,
+    closure,
+    write_and_publish,
+)
 
 KARI = "kari@hage.example"
 
@@ -159,3 +165,56 @@ def test_large_area_is_queued_gradually_and_stops_when_superseded(driver: Driver
     batches = [texts(driver) for _ in range(4)]
     assert [len(each) for each in batches] == [2, 2, 1, 0]
     assert all("Ny tid" in text for batch in batches for text in batch)
+
+
+def test_new_subscriber_gets_no_ended_notice_and_none_from_another_utility(driver: Driver) -> None:
+    announce(driver, kind="closure_cancelled", follows=announce(driver).notice_id)
+    write_and_publish(driver, closure(shapes=areas.around(LAT, LON, 100)), NEIGHBOUR)
+    queue_alerts()
+    subscribe(driver)
+    assert texts(driver) == []
+
+
+def test_follow_ups_without_an_area_reach_the_first_notices_subscribers(driver: Driver) -> None:
+    subscribe(driver)
+    notice = announce(driver)
+    for kind in ("changed_time", "water_back"):
+        notice = announce(driver, kind=kind, follows=notice.notice_id, shapes=[])
+        assert len(texts(driver)) == 1
+    assert {each.state for each in driver.deliveries()} == {"sent"}
+
+
+def test_only_unsent_alerts_hold_back_the_next_and_for_five_minutes(driver: Driver) -> None:
+    driver.monkeypatch.setattr(alerts, "MAX_QUEUED", 0)
+    subscribe(driver)
+    queue([KARI])
+    announce(driver)
+    announce(driver)
+    for minutes, queued in ((0, 1), (4, 1), (2, 2)):
+        driver.later(minutes=minutes)
+        queue_alerts()
+        assert [each.message for each in driver.deliveries()].count("public_notice_alert") == queued
+
+
+def test_no_alert_is_queued_for_a_recipient_who_is_unsubscribing(driver: Driver) -> None:
+    subscribe(driver)
+    announce(driver)
+    token = texts(driver)[0].rpartition("/")[2]
+    announce(driver)
+    during(EndSubscriptions(secret=token), queue_alerts)
+    assert texts(driver) == []
+
+
+def test_concurrent_confirmations_stay_within_ten_addresses(driver: Driver) -> None:
+    *nine, tenth, eleventh = (request_subscription(driver, lat=LAT + n / 100) for n in range(11))
+    for confirmation in nine:
+        driver.request(confirmation)
+    assert during(tenth, lambda: driver.refused(eleventh)) == "TooManySubscriptions"
+
+
+def test_alert_that_awaits_its_callback_does_not_hold_back_the_next(driver: Driver) -> None:
+    driver.monkeypatch.setattr(alerts, "MAX_QUEUED", 0)
+    subscribe(driver)
+    for _ in range(2):
+        announce(driver)
+        assert len(texts(driver)) == 1

@@ -36,9 +36,11 @@ from services.notify.contract.types.seminars import OwnFeedback
 from services.notify.delivery.store import deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.seminars import sweeps as seminars_sweeps
+from services.notify.seminars.model import SeminarSlot
 from services.notify.seminars.operations.seminars import get_seminar
 from tests.storage.notify.case_events import approved, registered
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, staff
+from tests.storage.notify.locks import locked
 from tests.storage.notify.seminars.builders import (
     ANSWER_BY,
     DAY,
@@ -191,7 +193,11 @@ def test_attendees_are_reminded_and_names_purged_after_three_months(
 
     assert swept() == (0, 0)
     begins = at_local_time(DAY, MORNING["starts"])
-    known.later(seconds=(begins - clock.now()).total_seconds() - 23 * 3600)
+    known.later(seconds=(begins - clock.now()).total_seconds() - 25 * 3600)
+    assert swept() == (0, 0)
+    known.later(hours=2)
+    with locked(SeminarSlot):
+        assert swept() == (0, 0)
     assert swept() == (1, 0)
     assert swept() == (0, 0)
     assert subjects(known) == [("nora@muffe.example", "Snart: Fagdag på Kaien")]

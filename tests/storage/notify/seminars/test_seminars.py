@@ -225,6 +225,7 @@ def test_cancellation_sends_the_reason_and_deletes_a_draft(known: Driver, semina
     [
         ({"title": {"en": "Seminar"}}, "title.nb"),
         ({"slots": [{**MORNING, "ends": time(7)}]}, "slots.0.ends"),
+        ({"slots": [{**MORNING, "ends": time(8)}]}, "slots.0.ends"),
     ],
 )
 def test_invalid_plan_gets_field_errors(driver: Driver, own: dict[str, Any], field: str) -> None:
@@ -265,3 +266,21 @@ def test_past_seminars_are_paginated(driver: Driver) -> None:
     rest = driver.request(request.model_copy(update={"cursor": page.next}))
     assert [each.slug for each in (*page.items, *rest.items)] == slugs[::-1]
     assert rest.next is None
+
+
+def test_coming_seminars_continue_after_the_cursor(driver: Driver, seminar: str) -> None:
+    later = publish(driver, plan(day=DAY + timedelta(days=1)))
+    rest = driver.request(ListSeminars(utility=UTILITY, cursor=seminar))
+    assert [each.slug for each in rest.items] == [later]
+
+
+def test_firm_may_add_the_last_free_seats(driver: Driver, seminar: str) -> None:
+    for headcount in (7, 10):
+        sign_firm_up(driver, seminar, headcount)
+    assert seats(driver, seminar) == [("Muffe", 10, None)]
+
+
+def test_names_can_be_changed_after_the_deadline(driver: Driver, seminar: str) -> None:
+    sign_firm_up(driver, seminar, 1, names=["Ada"])
+    driver.later(seconds=(end_of_day(ANSWER_BY) - clock.now()).total_seconds() + 60)
+    assert sign_firm_up(driver, seminar, 1, names=["Liv"]).own[0].names == ["Liv"]

@@ -224,9 +224,10 @@ def test_delivery_of_a_dead_worker_is_sent_after_its_lease(
     with pytest.MonkeyPatch.context() as dying, pytest.raises(TypeError):  # noqa: PT012 - the patch causes it
         dying.setattr(client, "post", None)
         send()
+    driver.later(seconds=50)
     send()
     assert sequences(receiver) == []
-    driver.later(minutes=2)
+    driver.later(seconds=11)
     send()
     assert sequences(receiver) == [1]
 
@@ -243,6 +244,7 @@ def test_webhook_is_paused_with_a_mail_and_loses_nothing(
         driver.later(days=1)
     assert driver.request(GetWebhook(webhook_id=webhook_id), FIRM).paused == why
     assert [each.message for each in driver.deliveries()].count("webhook_stopped") == 1
+    assert len(driver.audit_log("webhook_paused")) == 1
     assert driver.refused(SendWebhookTest(webhook_id=webhook_id), FIRM) == WebhookPaused.__name__
     change(driver, 2)
     receiver.status = lambda _: 200
@@ -254,13 +256,12 @@ def test_webhook_is_paused_with_a_mail_and_loses_nothing(
 def test_nothing_is_sent_while_the_firm_is_suspended(driver: Driver, receiver: Receiver) -> None:
     webhook_id = create(driver, receiver).webhook_id
     driver.consume(FirmSuspended.model_validate({**approved(3).model_dump(), "reason": "Avvik"}))
+    driver.consume(approved(), utility=OTHER_UTILITY)
     change(driver, 1)
     send()
     assert receiver.received == []
-    assert (
-        driver.refused(SendWebhookTest(webhook_id=webhook_id), FIRM)
-        == WebhookFirmNotApproved.__name__
-    )
+    for kind in (SendWebhookTest, ResumeWebhook):
+        assert driver.refused(kind(webhook_id=webhook_id), FIRM) == WebhookFirmNotApproved.__name__
     driver.consume(approved(4))
     send()
     assert sequences(receiver) == [1]
@@ -368,7 +369,11 @@ def test_log_is_paged_cleared_of_disposed_cases_and_purged(
         60,
         None,
     )
-    driver.later(days=36)
+    assert {each.next_attempt_at for each in first.items} == {None}, "the webhook is paused"
+    driver.later(days=34)
+    with begin(SYSTEM) as work:
+        assert sweeps.purge_webhook_deliveries(work) == 0
+    driver.later(days=2)
     with begin(SYSTEM) as work:
         references = text(
             "SELECT DISTINCT payload #>> '{data,own_reference}' FROM webhook_delivery"

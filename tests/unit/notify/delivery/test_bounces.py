@@ -39,6 +39,7 @@ BOUNCES = {
     "Exim": (plain("Mail delivery failed", "host [10.4.1.2]: 550 5.1.1 no such user"), "5.1.1"),
     "MDaemon": (plain("Permanent Delivery Failure", "", "From: MDaemon@x.example\n"), "5.0.0"),
     "qmail": (plain("failure notice", "I've given up. Sorry it didn't work out."), "5.0.0"),
+    "as a reply": (plain("Re: Sak", "550 5.1.1 no such user"), "5.1.1"),
     "Norwegian": (
         plain("Kan ikke leveres: Sak", "Ukjent.", "From: postmaster@x.example\n"),
         "5.0.0",
@@ -53,6 +54,11 @@ OTHERS = {
     "delay in the text": plain("Undelivered mail", "This is a warning only. We will retry."),
     "Outlook vacation": plain("Automatisk svar: Ikke levert", "Borte.", "From: a@b.example\n"),
     "vacation": plain("Borte", "Varer blir ikke levert.", "Return-Path: <>\nFrom: a@b.example\n"),
+    "vacation that mentions a failure": plain(
+        "Away",
+        "Goods could not be delivered.",
+        "Return-Path: <>\nFrom: a@b.example\nAuto-Submitted: auto-replied\n",
+    ),
     "iCloud vacation": HEADERS + b"X-Apple-Action: VACATION\n\nFerie.",
 }
 

@@ -36,7 +36,10 @@ def test_a_name_outside_the_gsm_alphabet_is_left_out_of_the_sms_only() -> None:
     assert "Áilu Čohkka" in email_of("decision_recorded", "nb", given).subject
 
 
-@pytest.mark.parametrize("bait", ["fjordby-id.no", "fjordby-id.\u200bno", "https://fjordby-id"])
+@pytest.mark.parametrize(
+    "bait",
+    ["fjordby-id.no", "fjordby-id.\u200bno", "https://fjordby-id", "Logg inn her på fjordby-id.no"],
+)
 def test_a_part_with_a_link_is_left_out(bait: str) -> None:
     given = decided(own_reference=bait)
     assert sms_of("decision_recorded", "nb", given).startswith("Storgata 1, Kari Kunde. Sak ")

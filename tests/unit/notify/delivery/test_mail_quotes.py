@@ -26,6 +26,7 @@ SENT = (
         "> 24. des. 2026 kl. 08:00 skrev VA <portal@vann.example>:\n>\n> 1. Vis kummen.",
         "Fra: Eksempel VA\nSendt: torsdag 24. desember 2026 08:00\nTil: Nora\n\nHei!",
         "-------- Opprinnelig melding --------\nFra: VA\nDato: 24.12.2026\n\nHei!",
+        "-------- Opprinnelig melding --------\n\nFra: VA\nDato: 24.12.2026\n\nHei!",
         f"{OUTLOOK}\nHei!",
         "> Hei!\n> Dere må svare.",
     ],
@@ -41,6 +42,9 @@ def test_the_quoted_mail_is_removed(quoted: str) -> None:
         "Fallet er\n>10 promille\n> 2 m dypt",
         "Mål:\n________________________________\n32 mm",
         "Ja.\n--\nNora Muffe, tlf. 900 00 000",
+        "Fra: kum 12\nEmne: lekkasje\nDen er tettet.",
+        "Målt kl. 10:15:\n>10 promille",
+        "Dere (portal@vann.example) skrev dette:\nVis kummen.",
         "Kunden skrev:\nNei takk.",
         "Kunden skrev 3.12.2026:\nNei takk.",
         "Per (per@kunde.example) skrev dette:\nNei takk.",
@@ -93,3 +97,13 @@ def test_answers_typed_into_an_unmarked_quote_are_retained() -> None:
 def test_a_quote_of_something_else_is_retained() -> None:
     reply = read(text_part("> Kummen skal ha lokk.\nDet står i normen.\n> Hei!"))
     assert reply.text_without(SENT) == "> Kummen skal ha lokk.\nDet står i normen."
+
+
+def test_an_answer_below_a_marked_header_block_is_retained() -> None:
+    quote = "> Fra: VA <portal@vann.example>\n> Dato: 3. mars 10:15\n>\n> Når?"
+    assert read(text_part(f"{quote}\nUke 12.")).text == "Uke 12."
+
+
+def test_a_time_directly_above_a_dated_attribution_is_retained() -> None:
+    quote = "3. mars 2026 kl. 10:15 skrev VA <portal@vann.example>:\n> Når?"
+    assert read(text_part(f"5. mars kl. 08:00\n{quote}")).text == "5. mars kl. 08:00"

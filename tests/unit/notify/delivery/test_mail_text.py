@@ -71,6 +71,8 @@ def test_a_mail_forwarded_as_an_attachment_is_a_file_with_its_exact_bytes() -> N
             "inline; filename*0*=utf-8''pa%CC;\n filename*1*=%8A; filename*2=\" vei.pdf\"",
             "på vei.pdf",
         ),
+        ("attachment; filename*=Ola's%20kart.pdf", "Ola's kart.pdf"),
+        ("inline; filename*0*=utf-8''kum; filename*1*=%20'A'.pdf", "kum 'A'.pdf"),
         ("attachment; filename=kum 12.pdf", "kum 12.pdf"),
         ('attachment; filename="a; \\"b\\"\0.pdf"', 'a; "b".pdf'),
         ("attachment; filename=kart", "kart.pdf"),
@@ -110,6 +112,9 @@ def test_control_characters_are_removed() -> None:
         ("<table><tr><td><p>32</p></td><td><p>40</p></td></tr></table>Ok", "32 | 40\nOk"),
         ("<div>32</div>40", "32\n40"),
         ("<ol><li>Ja<li>Nei</ol>", "1. Ja\n2. Nei"),
+        ("<ul><li>Ja<li>Nei</ul>", "Ja\nNei"),
+        ("</blockquote></ol><li>Ja", "Ja"),
+        ('<a href="https://sky.example/1">https://sky.example/1</a>', "https://sky.example/1"),
         ("10<sup>3</sup> liter", "10^3 liter"),
         ('<a href="https://sky.example/1">Film</a>', "Film <https://sky.example/1>"),
         ('<blockquote style="margin:0 0 0 40px;border:none">Innrykk</blockquote>', "Innrykk"),
@@ -130,3 +135,19 @@ def test_flowed_lines_are_joined_and_an_escaped_mark_is_no_quote() -> None:
 
 def test_a_multipart_without_its_boundary_is_read_as_text() -> None:
     assert read(b"Content-Type: multipart/mixed; boundary=x\n\nJa.").text == "Ja."
+
+
+def test_a_flowed_signature_separator_stays_on_its_own_line() -> None:
+    assert read(text_part("Ja.\n-- \nNora", "text/plain; format=flowed")).text == "Ja.\n--\nNora"
+
+
+def test_a_signed_mail_has_its_files_but_not_the_signature() -> None:
+    content = multipart("mixed", text_part("Se"), file_part(b"%PDF", "inline; filename=kart.pdf"))
+    signature = file_part(b"0", "attachment; filename=smime.p7s", "application/pkcs7-signature")
+    assert files(read(multipart("signed", content, signature))) == [("kart.pdf", b"%PDF")]
+
+
+def test_a_named_html_part_is_one_file_with_its_images() -> None:
+    html = b'<img src="data:image/png;base64,UE5H">'
+    attached = file_part(html, "attachment; filename=kum.html", "text/html")
+    assert files(read(multipart("alternative", text_part("Se"), attached))) == [("kum.html", html)]

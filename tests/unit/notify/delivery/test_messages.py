@@ -9,6 +9,7 @@ import pytest
 
 from deploy.sandbox.texting import segments
 from services.chassis.i18n import LANGUAGES
+from services.notify.delivery.messages import catalogue
 from services.notify.delivery.messages.catalogue import (
     FOLDER,
     FaultyMessages,
@@ -160,3 +161,12 @@ def test_a_broken_message_keeps_the_process_from_starting(
 def test_no_messages_at_all_is_a_fault(tmp_path: Path) -> None:
     with pytest.raises(FaultyMessages):
         load(tmp_path)
+
+
+def test_a_phrase_that_one_language_lacks_is_a_fault(tmp_path, monkeypatch) -> None:
+    for language in LANGUAGES:
+        (tmp_path / language).mkdir()
+        (tmp_path / language / "words.yaml").write_text(f"only_{language}: Hei")
+    monkeypatch.setattr(catalogue, "WORDS", tmp_path)
+    with pytest.raises(ValueError, match="only_nb"):
+        phrases.__wrapped__()

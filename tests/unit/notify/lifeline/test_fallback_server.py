@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 from pathlib import Path
 
 import httpx
@@ -35,6 +36,9 @@ def test_every_document_is_served(first: Path) -> None:
             assert "+4799900001" in answer.text
             assert answer.headers["Content-Type"].startswith("text/xml")
             assert client.get("unknown.xml").status_code == 404
+        with socket.create_connection(("127.0.0.1", server.server_port)) as raw:
+            raw.sendall(f"HEAD /fallback/{first.name} HTTP/1.0\r\n\r\n".encode())
+            assert raw.recv(65536, socket.MSG_WAITALL).endswith(b"\r\n\r\n")
     finally:
         server.shutdown()
         server.server_close()

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import threading
 from datetime import UTC, datetime
 from pathlib import Path
+from unittest.mock import Mock
 
+import pika
 import pytest
 
 from services.chassis.messages import Envelope, Event
@@ -68,3 +71,10 @@ def test_event_from_another_service_does_not_cancel_the_call(tmp_path: Path) -> 
     with pytest.raises(ValueError, match="another service"):
         consume(tmp_path, RUNG, "documents")
     assert stood_down(tmp_path) == set()
+
+
+def test_lifeline_without_a_broker_does_not_connect(tmp_path, monkeypatch) -> None:
+    connect = Mock()
+    monkeypatch.setattr(pika, "BlockingConnection", connect)
+    Listener("", Spool(tmp_path), OnCallList(tmp_path, [])).run(threading.Event())
+    connect.assert_not_called()

@@ -46,3 +46,8 @@ def test_clock_set_back_does_not_suppress_the_call() -> None:
 
 def test_report_found_after_a_restart_is_due_immediately() -> None:
     assert is_due(REPORTED, 1, None, REPORTED + timedelta(days=2))
+
+
+def test_failed_call_is_repeated_after_three_seconds() -> None:
+    assert not is_due(REPORTED, 1, LATE, LATE + timedelta(seconds=2.9))
+    assert is_due(REPORTED, 1, LATE, LATE + timedelta(seconds=3))

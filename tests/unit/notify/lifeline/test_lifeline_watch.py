@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from concurrent.futures import Future, ThreadPoolExecutor
 from datetime import timedelta
 from pathlib import Path
 from unittest.mock import Mock
@@ -37,3 +38,30 @@ def test_orphaned_markers_are_purged_after_eight_days(tmp_path: Path) -> None:
         os.utime(tmp_path / name, (written, written))
     Watch(Spool(tmp_path), Mock(), tmp_path / "lifeline").look()
     assert [file.name for file in tmp_path.glob("*.rung")] == ["A-222222.rung"]
+
+
+def test_readiness_fails_five_seconds_after_the_last_scan(tmp_path, monkeypatch) -> None:
+    monotonic = Mock(return_value=0)
+    monkeypatch.setattr(clock, "monotonic", monotonic)
+    watch = Watch(Spool(tmp_path), Mock(), tmp_path / "lifeline")
+    monotonic.return_value = 5
+    watch.ensure_awake()
+    monotonic.return_value = 6
+    with pytest.raises(TimeoutError):
+        watch.ensure_awake()
+    watch.look()
+    watch.ensure_awake()
+
+
+def test_report_is_called_about_again_only_when_the_last_attempt_has_ended(tmp_path, monkeypatch):
+    attempt: Future[None] = Future()
+    submit = Mock(return_value=attempt)
+    monkeypatch.setattr(ThreadPoolExecutor, "submit", submit)
+    put(tmp_path, "A-7K3M9Q.json", REPORT.model_dump_json())
+    watch = Watch(Spool(tmp_path), Mock(), tmp_path / "lifeline")
+    watch.look()
+    watch.look()
+    assert submit.call_count == 1
+    attempt.set_result(None)
+    watch.look()
+    assert submit.call_count == 2

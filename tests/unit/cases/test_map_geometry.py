@@ -44,3 +44,22 @@ def test_pictures_cover_the_route_and_stay_within_the_distance() -> None:
 def test_a_drawn_area_touches_what_it_encloses_but_a_line_does_not() -> None:
     assert touches(square(0, 0, 100), [square(0, 0, 10)], is_area=True)
     assert not touches(square(0, 0, 100), [square(0, 0, 10)])
+
+
+def test_a_shape_beside_an_area_touches_it_only_if_it_reaches_the_edge():
+    triangle = [[(0, 0), (8, 0), (0, 8), (0, 0)]]
+    assert touches([(7, 7), (4, 4)], triangle)
+    assert touches([(8, -1), (8, 1)], triangle)
+    assert not touches([(7, 7), (5, 5)], triangle)
+    for path in (
+        [(-1, 0), (-3, 0), (4, -4)],
+        [(0, -1), (0, -3), (-4, 4)],
+        [(9, 0), (11, 0), (4, -4)],
+        [(0, 9), (0, 11), (-4, 4)],
+    ):
+        assert not touches([*path, path[0]], triangle, is_area=True)
+
+
+def test_a_pipe_between_two_distant_properties_is_cut_in_two():
+    around = Surroundings([[at(0, 0)], [at(300, 0)]], 50)
+    assert len(around.clip([at(-100, 0), at(400, 0)])) == 2

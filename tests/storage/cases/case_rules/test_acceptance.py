@@ -165,3 +165,10 @@ def test_notice_is_left_to_a_person_if_something_happens_during_the_scan(
     assert driver.published("notice_accepted") == []
     assert intake is not None
     assert (intake.pending_acceptance, intake.blocked_acceptance) == (None, RULE)
+
+
+def test_a_rejected_file_blocks_acceptance_before_the_others_are_scanned(driver):
+    switch(driver)
+    case = driver.submitted("VMAL", **REPLACEMENT)
+    driver.rejected(case, case.values["photos"][0])
+    assert driver.look(case, CASEWORKER).intake_rules.blocked_acceptance == RULE

@@ -67,6 +67,7 @@ def test_rule_routes_by_type_and_answer_and_is_recorded(town: Driver) -> None:
     assert town.look(case, FIRM).intake_rules is None
     [(chain, _, facts)] = town.recorded("case_routed_by_rule")
     assert (chain, facts["rule_id"], facts["version"]) == (f"case:{case.case_id}", rule.rule_id, 1)
+    assert not intake.zone_set
 
 
 def test_first_enabled_rule_for_the_place_applies(town: Driver) -> None:
@@ -196,3 +197,20 @@ def test_an_edit_is_validated_and_a_switch_needs_the_newest_version(town):
         town.refused(SwitchCaseRule(**on, enabled=True, seen="1"), ADMINISTRATOR).code
         == "Overtaken"
     )
+
+
+def test_the_built_in_rule_has_a_version_and_an_unknown_rule_has_none(driver):
+    [built_in] = driver.request(ListCaseRules(), CASEWORKER).items
+    [version] = driver.request(ListCaseRuleVersions(rule_id=built_in.rule_id), CASEWORKER).items
+    assert version.terms == built_in.terms
+    assert driver.refused(ListCaseRuleVersions(rule_id="ukjent"), CASEWORKER).code == "RuleNotFound"
+
+
+def test_a_notice_that_no_work_follows_cannot_be_accepted_by_a_rule(driver):
+    rule = AddCaseRule(kind="acceptance", name="Regel", case_type="PALEGG")
+    assert [each.code for each in driver.refused(rule, ADMINISTRATOR).errors] == ["type_not_notice"]
+
+
+def test_a_rule_may_list_every_answer(driver):
+    answers = {"has_sprinkler": ["yes", "no"]}
+    assert add(driver, case_type="VMAL", answers=answers, to_zone="fordeling").faults == []

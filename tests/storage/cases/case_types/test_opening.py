@@ -104,3 +104,10 @@ def test_audit_log_records_the_new_and_previous_rules(closed: Driver) -> None:
         ("confirmed", "new_application"),
         ("confirmed", "confirmed"),
     ]
+
+
+def test_opening_at_once_is_published_and_cannot_be_repeated(closed):
+    opened = closed.request(SetRules(open_now=True), ADMINISTRATOR)
+    assert closed.submitted().status == "received"
+    assert closed.request(SetRules(open_now=True), ADMINISTRATOR).opens_at == opened.opens_at
+    assert [each["kind"] for each in closed.published("reference_data_changed")] == ["rules"] * 2

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from collections.abc import Callable
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -23,7 +24,7 @@ from services.cases.contract.operations.publishing import (
     RenewDraft,
 )
 from services.chassis import clock
-from tests.storage.cases.driver import Driver, reasons
+from tests.storage.cases.driver import OPERATIONS, Driver, reasons
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     BERGEN,
@@ -33,6 +34,7 @@ from tests.storage.cases.people import (
     READER,
     TRAINING,
 )
+from tests.storage.identity.accounts.test_concurrent_revocation import outcome_during
 from tests.support.waiting import until
 
 ROOT = Path(__file__).parents[4]
@@ -288,3 +290,27 @@ def test_own_versions_are_counted_from_one_in_each_utility(driver: Driver) -> No
         driver.request(PublishTypeVersion(source=_source(driver)), ADMINISTRATOR) for _ in range(2)
     ]
     assert [(row.version, row.edition) for row in rows] == [(1002, 1), (1003, 2)]
+
+
+def test_higher_numbers_of_other_types_and_utilities_do_not_block_a_version(driver):
+    source = _source(driver, "DISP")
+    for code, version, actor in (
+        ("DISP", 1009, ELSEWHERE),
+        ("LAV", 1001, ADMINISTRATOR),
+        ("HOY", 1009, ADMINISTRATOR),
+        ("DISP", 1005, ADMINISTRATOR),
+    ):
+        text = source.replace("code: DISP", f"code: {code}").replace(
+            "version: 1001", f"version: {version}"
+        )
+        assert driver.request(PublishTypeVersion(source=text), actor).edition == 1
+
+
+def test_a_number_that_another_utility_is_publishing_is_refused(driver):
+    publish = PublishTypeVersion(source=_source(driver, "DISP"))
+    first = partial(OPERATIONS[publish.operation()], publish)
+    assert (
+        outcome_during(first, ELSEWHERE, lambda: driver.request(publish, ADMINISTRATOR))
+        == "CaseTypeInvalid"
+    )
+    assert [each["kind"] for each in driver.published("reference_data_changed")] == ["case_types"]

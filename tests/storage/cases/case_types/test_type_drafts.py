@@ -9,6 +9,7 @@ import yaml
 
 from services.cases.catalogue.codes import code_for
 from services.cases.contract.operations.catalogue import GetCaseType
+from services.cases.contract.operations.drafts import CreateCase
 from services.cases.contract.operations.publishing import (
     CheckTypeVersion,
     GetTypeSource,
@@ -28,7 +29,7 @@ from services.cases.contract.operations.type_drafts import (
 from services.cases.contract.types.type_drafts import TypeDraft
 from services.chassis import clock
 from tests.storage.cases.driver import Driver
-from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, TRAINING
+from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, FIRM, TRAINING
 
 ELSEWHERE = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
 
@@ -123,3 +124,18 @@ def test_yaml_in_bokmal_only_is_published_and_outdates_the_draft(driver: Driver)
     assert driver.request(CheckTypeVersion(source=source), ADMINISTRATOR).faults == []
     assert driver.request(PublishTypeVersion(source=source), ADMINISTRATOR).title["en"] == "Unntak"
     assert (draft.outdated, _draft(driver).outdated) == (False, True)
+
+
+def test_a_type_without_a_draft_cannot_be_published_and_an_unknown_version_not_read(driver):
+    for request in (
+        PublishTypeDraft(code="DISP"),
+        GetCaseType(utility=BERGEN, code="DISP", version=999),
+    ):
+        assert driver.refused(request, ADMINISTRATOR).code == "NoSuchCaseType"
+
+
+def test_only_the_utilitys_unsubmitted_cases_of_the_type_are_counted_as_drafts(driver):
+    driver.submitted()
+    for code, utility in (("DISP", BERGEN), ("RORM", TRAINING), *[("RORM", BERGEN)] * 2):
+        driver.request(CreateCase(type=code), FIRM.model_copy(update={"utility": utility}))
+    assert driver.request(GetTypeDraft(code="RORM"), ADMINISTRATOR).drafts == 2

@@ -8,6 +8,7 @@ import pytest
 
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
 from services.cases.contract.operations.drafts import CheckCase, WithdrawCase
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
 from services.cases.contract.operations.fees import (
     AddPrice,
     GetInvoiceBasis,
@@ -22,13 +23,15 @@ from services.cases.contract.operations.orders import (
     ReopenOrder,
     ReportWastedTrip,
 )
+from services.cases.contract.operations.staff_cases import RegisterCase
 from services.cases.contract.operations.zones import SetZone
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.fees import Fee, ListedFee, PriceList
 from services.chassis import clock
+from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
-from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, TRAINING
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, ELSEWHERE, FIRM, TRAINING
 
 EVERYTHING = GetInvoiceBasis(since=date(2026, 1, 1))
 NEIGHBOUR = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
@@ -178,3 +181,67 @@ def test_a_municipalitys_price_replaces_the_common_one(driver: Driver) -> None:
         )
     charged = driver.request(EVERYTHING, ADMINISTRATOR).items
     assert {each.kommunenr: each.amount_ore for each in charged} == {"5607": 700, "5636": 100}
+
+
+def on_paper(driver, **values):
+    return RegisterCase(
+        name="Per Eier",
+        postal_address="Storgata 1, 5003 Bergen",
+        type="RORM",
+        channel="paper",
+        received_on=clock.today(),
+        values=values,
+    )
+
+
+def test_a_paper_case_has_the_last_price_of_the_day_it_came(driver):
+    assert driver.refused(on_paper(driver), CASEWORKER).code == "InvalidForm"
+    case = driver.request(on_paper(driver, properties=[PROPERTY]), CASEWORKER)
+    set_price(driver, "case:RORM", 100)
+    set_price(driver, "case:RORM", 200, in_days=1)
+    driver.request(AcceptNotice(case_id=case.case_id, sure=True), CASEWORKER)
+    assert lines(driver) == [("case", 100)]
+
+
+def test_a_period_ends_with_its_last_day_and_cannot_run_backwards(driver):
+    set_price(driver, "case:RORM", 100)
+    driver.decided()
+    sunday, monday = date(2026, 9, 6), date(2026, 9, 7)
+    for day, ore in ((sunday, 0), (monday, 100)):
+        assert (
+            driver.request(GetInvoiceBasis(since=day, until=day), ADMINISTRATOR).amount_ore == ore
+        )
+    [error] = driver.refused(GetInvoiceBasis(since=monday, until=sunday), ADMINISTRATOR).errors
+    assert error.code == "invoice_period_backwards"
+
+
+def test_an_api_key_of_the_utility_does_not_see_what_a_case_was_charged(driver):
+    set_price(driver, "case:RORM", 100)
+    case, key = (
+        driver.decided(),
+        CASEWORKER.model_copy(update={"scopes": frozenset({"cases:read"})}),
+    )
+    assert driver.look(case, CASEWORKER).charged_ore == 125
+    assert not driver.look(case, key).charged_ore
+
+
+def test_a_reopened_notice_without_work_is_charged_when_it_is_closed_again(driver):
+    driver.request(AcceptNotice(case_id=driver.submitted().case_id), CASEWORKER)
+    set_price(driver, "case:PALEGG", 100)
+    case = driver.submitted("PALEGG", done_on="2026-09-04", adk1_date="2022-05-02")
+    on = {"case_id": case.case_id}
+    for step in (CloseCase(**on), ReopenNotice(**on, reason="Sjekkes"), CloseCase(**on)):
+        driver.request(step, CASEWORKER)
+    assert lines(driver) == [("case", 100), ("credit", -100), ("case", 100)]
+
+
+def test_a_revision_has_the_price_of_the_municipality_of_the_case_that_it_follows(driver):
+    for actor in (ELSEWHERE, ELSEWHERE, FIRM):
+        driver.submitted(actor=actor)
+    followed = driver.decided(
+        "SAN", "approved", adk1_date="2022-05-02", properties=[PROPERTY | {"kommunenr": "5607"}]
+    )
+    price = {"amount_ore": 700, "vat_percent": 0, "applies_from": clock.today()}
+    driver.request(AddPrice(item="case:REV", kommunenr="5607", **price), ADMINISTRATOR)
+    driver.decided("REV", followed_case=followed.number)
+    assert lines(driver) == [("case", 700)]

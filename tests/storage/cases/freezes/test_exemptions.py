@@ -15,6 +15,7 @@ from services.cases.contract.operations.deficiencies import RequestInformation, 
 from services.cases.contract.operations.drafts import SubmitCase
 from services.cases.contract.operations.exemptions import GrantExemption, RevokeExemption
 from services.cases.contract.operations.freezes import ChangeFreeze, ListFreezes, PlanFreeze
+from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.freezes import FreezeView
@@ -198,3 +199,15 @@ def test_no_reminder_if_the_freeze_is_unannounced_or_allows_supplements(
     assert driver.run_task("remind_before_freezes") == 0
     driver.at(announced)
     assert driver.run_task("remind_before_freezes") == 1
+
+
+def test_only_the_open_letter_of_a_case_gets_a_reminder(driver, frozen):
+    case = driver.asked("Kart")
+    driver.request(answer(case), FIRM)
+    driver.request(AcceptSupplement(case_id=case.case_id), CASEWORKER)
+    driver.at(frozen.starts_at - timedelta(days=1))
+    driver.request(
+        RequestInformation(case_id=case.case_id, missing=[MissingItem(text="Snitt")]), CASEWORKER
+    )
+    driver.run_task("remind_before_freezes")
+    assert [each["letter"] for each in driver.noted(case, "remind_before_freeze")] == [2]

@@ -6,15 +6,18 @@ The dates determine what is blocked; the week numbers are for display only.
 from __future__ import annotations
 
 from datetime import date, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import pytest
 
+from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.deficiencies import (
     RequestInformation,
     SupplementCase,
 )
 from services.cases.contract.operations.drafts import SubmitCase, WithdrawCase
+from services.cases.contract.operations.endings import UndoWorkReport
 from services.cases.contract.operations.freezes import (
     ChangeFreeze,
     GetNotices,
@@ -27,7 +30,8 @@ from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.freezes import FreezeView
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day
-from tests.storage.cases.driver import Driver, reasons
+from tests.storage.cases.driver import OPERATIONS, Driver, reasons
+from tests.storage.cases.ordering import MONDAY
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     BERGEN,
@@ -36,6 +40,7 @@ from tests.storage.cases.people import (
     OTHER_STAFF,
     TRAINING,
 )
+from tests.storage.identity.accounts.test_concurrent_revocation import outcome_during
 
 STARTS = datetime(2023, 2, 24, tzinfo=OSLO)
 ENDS = datetime(2023, 3, 13, tzinfo=OSLO)
@@ -254,3 +259,29 @@ def test_a_letter_that_was_answered_and_accepted_keeps_its_date(driver: Driver) 
     driver.request(AcceptSupplement(case_id=case.case_id), CASEWORKER)
     driver.request(_plan(), ADMINISTRATOR)
     assert driver.look(case).deficiencies[0].due_at == end_of_day(date(2023, 3, 1))
+
+
+def test_another_utilitys_freeze_moves_no_deadline(driver):
+    _planned(driver)
+    moved = driver.asked(due_on=date(2023, 3, 1))
+    outsider = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
+    driver.request(_plan(ends_at=datetime(2023, 5, 2, tzinfo=OSLO)), outsider)
+    assert driver.look(moved).due_at == end_of_day(date(2023, 3, 16))
+    assert driver.asked(due_on=date(2023, 3, 21)).due_at == end_of_day(date(2023, 3, 21))
+
+
+@pytest.mark.parametrize("owed", ["answer", "documentation"])
+def test_a_deadline_that_is_lifted_while_a_freeze_is_planned_does_not_return(driver, owed):
+    driver.at(MONDAY)
+    if owed == "answer":
+        case = driver.asked()
+        end, actor = WithdrawCase(case_id=case.case_id), FIRM
+    else:
+        case = driver.decided(outcome="approved")
+        driver.request(DeliverCompletion(case_id=case.case_id), FIRM)
+        end, actor = UndoWorkReport(case_id=case.case_id, reason="Feil sak"), CASEWORKER
+    freeze = _plan(starts_at=MONDAY + timedelta(days=1), ends_at=MONDAY + timedelta(days=200))
+    plan = partial(driver.request, freeze, ADMINISTRATOR)
+    outcome_during(partial(OPERATIONS[end.operation()], end), actor, plan)
+    assert len(driver.published("freeze_changed")) == 1
+    assert driver.look(case).due_at is None

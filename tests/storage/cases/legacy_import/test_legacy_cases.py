@@ -24,7 +24,14 @@ from services.chassis.messages import Actor
 from services.identity.contract.events.firms import FirmChanged
 from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.parties.test_parties import EMAILS, ORGNR, PRO, SYSTEM_OF_BERGEN, know
-from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, OTHER_STAFF, STRANGER
+from tests.storage.cases.people import (
+    ADMINISTRATOR,
+    CASEWORKER,
+    FIRM,
+    OTHER_STAFF,
+    STRANGER,
+    TRAINING,
+)
 
 HEADER = "Saksnr;Sakstype;Status;Tittel;Mottatt;Avsluttet;Orgnr;Foretak;Eiendom;Prosjekterende"
 ENDED = (
@@ -264,3 +271,32 @@ def test_an_applicant_that_is_its_own_designer_is_on_the_case_once(driver: Drive
     assert driver.run_task("find_firms_of_legacy_cases") == 1
     for number in ("2026/88", "2026/89"):
         assert [party.role for party in the_case(driver, number).parties] == ["SOK"]
+
+
+def test_two_utilities_stage_map_and_discard_their_rows_separately(driver):
+    neighbour = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
+    row = ENDED.replace("2019/1234", driver.submitted().number).split(";")
+    driver.request(
+        StageLegacyCases(upload="nabo", columns=HEADER.split(";"), rows=[row], first_line=2),
+        neighbour,
+    )
+    stage(driver, ENDED, OPEN)
+    driver.request(
+        ExplainLegacyWord(column="status", written="Godkjent", means="closed"), ADMINISTRATOR
+    )
+    assert driver.request(GetLegacyImport(), ADMINISTRATOR).ready == 1
+    driver.request(DiscardLegacyRows(), ADMINISTRATOR)
+    assert driver.request(GetLegacyImport(), neighbour).ready == 1
+
+    driver.request(BringOverLegacyCases(), neighbour)
+    work_on(driver)
+    assert the_case(driver, row[0], OTHER_STAFF).firm.name == "Muffe", (
+        "it is approved only in Bergen"
+    )
+
+
+def test_staged_rows_are_paged_without_repeats(driver):
+    stage(driver, ENDED, OPEN)
+    first = driver.request(ListLegacyRows(limit=1), ADMINISTRATOR)
+    rest = driver.request(ListLegacyRows(cursor=first.next), ADMINISTRATOR)
+    assert [each.number for each in first.items + rest.items] == ["2019/1234", "2026/88"]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase
@@ -18,9 +20,11 @@ from services.cases.contract.operations.map_layers import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.map_layers import LayerObject
 from services.cases.map_layers.operations import reading
+from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
-from tests.storage.cases.driver import Driver
+from tests.storage.cases.driver import OPERATIONS, Driver
 from tests.storage.cases.map_layers.layers import AREAS, PIPES, begun, imported, pipe, place
+from tests.storage.cases.parties.test_parties import PRO, joined
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     CASEWORKER,
@@ -133,3 +137,27 @@ def test_the_server_chooses_a_firms_pictures(driver: Driver) -> None:
     assert [facts["map_picture"] for *_, facts in driver.recorded("pipes_viewed")] == [1]
     assert driver.request(GetWmsAccess(layer_id=areas.layer_id), CASEWORKER).connection == "sealed"
     assert "sealed" not in driver.request(ListMapLayers(), ADMINISTRATOR).model_dump_json()
+
+
+def test_an_import_expires_after_an_hour_and_is_not_purged_while_it_is_finished(driver):
+    timely, late = (begun(driver, pipe(0, name), **PIPES) for name in ("timely", "late"))
+    driver.later(minutes=59)
+    with ThreadPoolExecutor(1) as pool, begin(ADMINISTRATOR) as work:
+        OPERATIONS[timely.operation()](timely, work)
+        driver.later(minutes=2)
+        assert driver.refused(late, ADMINISTRATOR).code == "MapLayerNotFound"
+        purged = pool.map(driver.run_task, ["purge_map_imports"] * 2, timeout=30)
+        assert list(purged) == [1, 0]
+    assert names(driver) == {"timely"}
+
+
+def test_an_uploaded_layer_has_no_wms_connection(driver):
+    layer = imported(driver, pipe(0), **PIPES)
+    assert (
+        driver.refused(GetWmsAccess(layer_id=layer.layer_id), CASEWORKER).code == "MapLayerNotFound"
+    )
+
+
+def test_a_party_cannot_read_the_pipes_around_the_applicants_case(driver):
+    joined(driver, case := accepted(driver), "contribute")
+    assert driver.refused(GetCasePipes(case_id=case.case_id), PRO).code == "NotYourPart"

@@ -11,15 +11,16 @@ from deploy.local.demo.history.map_layers import CASE_TYPE
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm, SubmitCase
 from services.cases.contract.operations.handling import AssignCase
-from services.cases.contract.operations.map_layers import RemoveMapLayer
+from services.cases.contract.operations.map_layers import RemoveMapLayer, SaveWmsLayer
 from services.cases.contract.operations.publishing import CheckTypeVersion, PublishTypeVersion
+from services.cases.contract.operations.type_drafts import GetSharedParts
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.map_layers import LayerObject, MapLayerView
 from services.chassis import clock
 from tests.storage.cases.driver import Driver
-from tests.storage.cases.map_layers.layers import AREAS, imported, place
-from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
+from tests.storage.cases.map_layers.layers import AREAS, imported, pipe, place
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, TRAINING
 from tests.support.map_layers import corner, square
 
 SOURCE = CASE_TYPE.read_text(encoding="utf-8")
@@ -94,3 +95,20 @@ def corrected(driver: Driver, case: CaseView, field: str, value: Any) -> CaseVie
     [item] = driver.request(letter, CASEWORKER).deficiencies[-1].items
     answer = Answer(item_id=item.item_id, value=value)
     return driver.request(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
+
+
+def test_a_question_can_name_only_the_utilitys_own_uploaded_areas(driver, layer):
+    def usable(actor):
+        faults = driver.request(CheckTypeVersion(source=SOURCE), actor).faults
+        offered = driver.request(GetSharedParts(), actor).map_areas
+        return list(offered), "unknown_layer" not in [each.code for each in faults]
+
+    driver.request(
+        SaveWmsLayer(name="Flom", kind="areas", wms_layers="flom", connection="sealed"),
+        ADMINISTRATOR,
+    )
+    assert usable(ADMINISTRATOR) == ([layer.code], True)
+    assert usable(ADMINISTRATOR.model_copy(update={"utility": TRAINING})) == ([], False)
+    driver.request(RemoveMapLayer(layer_id=layer.layer_id), ADMINISTRATOR)
+    imported(driver, pipe(0), **AREAS | {"kind": "pipes"})
+    assert usable(ADMINISTRATOR) == ([], False)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date, datetime, time, timedelta
 
+import pytest
+
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.dialogue import SendMessage
@@ -119,3 +121,9 @@ def test_this_week_runs_from_monday_to_sunday(driver: Driver, approved: CaseView
     for today, shown in ((6, []), (13, [THURSDAY]), (14, [])):
         driver.at(datetime(2026, 9, today, 12, tzinfo=OSLO))
         assert [entry.day for entry in driver.request(GetCalendar(), FIRM).items] == shown
+
+
+@pytest.mark.usefixtures("approved")
+def test_calendar_has_at_most_120_days_and_only_the_zones_starts(driver):
+    for days, zone, shown in ((120, "sentrum", 1), (121, "sentrum", 0), (0, "nord", 0)):
+        assert len(calendar(driver, ZONE, STARTS - days * A_DAY, STARTS, zone)) == shown

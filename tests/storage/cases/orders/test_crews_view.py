@@ -28,6 +28,7 @@ def test_internal_note_goes_to_the_case_and_not_to_the_firm(
     ):
         assert "Ventilen" not in seen.model_dump_json()
     assert "Ventilen" not in str(driver.published("order_progressed"))
+    assert [each["message_id"] for each in driver.published("note_written")] == [note.message_id]
 
 
 def test_order_has_the_coordinates_of_its_case(driver: Driver, approved: CaseView) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 
 import pytest
 from pydantic import ValidationError
@@ -12,10 +12,12 @@ from services.cases.contract.operations.orders import (
     AcceptOrder,
     CancelOrder,
     ChangeOrder,
+    CompleteOrder,
     ListOrderDays,
     ListOrders,
     MoveOrder,
     PlaceOrder,
+    ReopenOrder,
     ReportTold,
 )
 from services.cases.contract.operations.zones import RouteCase, SetZone
@@ -193,6 +195,10 @@ def test_urgent_order_needs_no_window_or_phone_number(driver: Driver, approved: 
     with_number = OrderDetails(on_site="Ola 900 00 001")
     calm = ordering(approved, kind="inspection").model_copy(update={"details": with_number})
     assert driver.request(calm, FIRM).status == "sent"
+    tonight = WantedTime(day=MONDAY.date(), from_=time(22), to=time(23))
+    assert (
+        driver.request(MoveOrder(order_id=order.order_id, wanted=tonight), ZONE).status == "planned"
+    )
 
 
 def test_cancelled_order_and_the_order_itself_do_not_block_a_window(
@@ -203,3 +209,47 @@ def test_cancelled_order_and_the_order_itself_do_not_block_a_window(
     order = driver.request(ordering(approved), FIRM)
     same = ChangeOrder(order_id=order.order_id, wanted=WantedTime(day=THURSDAY, from_=time(8)))
     assert driver.request(same, FIRM).window == order.window
+
+
+def test_three_weeks_are_offered_and_60_days_can_be_booked(driver, approved):
+    days = driver.request(ListOrderDays(kind="shut_off", case_id=approved.case_id), FIRM).items
+    assert (days[0].day, days[-1].day) == (THURSDAY, date(2026, 10, 1))
+    driver.later(days=3)
+    assert driver.refused(ordering(approved, date(2026, 11, 10)), FIRM).code == "NoWorkThatDay"
+    order = driver.request(ordering(approved, date(2026, 11, 9)), FIRM)
+    noon = WantedTime(day=date(2026, 11, 9), from_=time(12))
+    assert driver.request(MoveOrder(order_id=order.order_id, wanted=noon), ZONE).status == "planned"
+
+
+def test_next_free_window_is_suggested_only_within_three_weeks(driver, approved):
+    driver.request(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
+    driver.request(ordering(approved, at=10), FIRM)
+    assert driver.refused(ordering(approved, at=10), FIRM).facts["next"]["from"] == "08:00"
+    for hour in (8, 12):
+        driver.request(ordering(approved, at=hour), FIRM)
+    for days, is_suggested in ((20, True), (21, False)):
+        closed = [FRIDAY + timedelta(days=n) for n in range(days)]
+        driver.request(SetOrderRules(closed=closed), ADMINISTRATOR)
+        assert bool(driver.refused(ordering(approved), FIRM).facts["next"]) is is_suggested
+
+
+def test_cancelled_order_is_refused_before_its_new_time_is_checked(driver, approved):
+    order_id = driver.request(ordering(approved), FIRM).order_id
+    driver.request(CancelOrder(order_id=order_id), FIRM)
+    for action, actor in ((ChangeOrder, FIRM), (MoveOrder, ZONE)):
+        request = action(order_id=order_id, wanted=WantedTime(day=date(2026, 9, 6)))
+        assert driver.refused(request, actor).code == "ActionNotOpen"
+
+
+@pytest.mark.parametrize(("crews", "hours"), [("1", (8, 12)), ("", (10,))])
+def test_undo_within_a_day_restores_an_order_whose_crew_is_not_taken(
+    driver, approved, crews, hours
+):
+    driver.request(
+        SetOrderRules(crews=[Crew(code=x, name="Lag", zone="sentrum") for x in crews]), ZONE
+    )
+    order, *_ = (driver.request(ordering(approved, at=hour), FIRM) for hour in (10, *hours))
+    for action in (AcceptOrder, CompleteOrder):
+        driver.request(action(order_id=order.order_id), ZONE)
+    driver.later(days=1, minutes=-1)
+    assert driver.request(ReopenOrder(order_id=order.order_id), ZONE).status == "accepted"

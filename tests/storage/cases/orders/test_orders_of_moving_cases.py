@@ -131,3 +131,4 @@ def test_orders_are_cancelled_when_the_approval_is_overturned(driver: Driver) ->
     assert [each.status for each in again.orders] == ["cancelled"]
     [reported] = driver.published("order_cancelled")
     assert (reported["order"]["number"], reported["called_off"]) == (order.number, True)
+    assert not reported["by_contact"]

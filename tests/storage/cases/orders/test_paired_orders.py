@@ -7,22 +7,24 @@ from datetime import date, time
 import pytest
 
 from services.cases.contract.events.orders import Outage
-from services.cases.contract.operations.order_rules import SetOrderRules
+from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.operations.orders import (
     AcceptOrder,
+    CancelOrder,
     ChangeOrder,
     CompleteOrder,
     GetOrder,
     MoveOrder,
     PostponeOrder,
+    StartOrder,
 )
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import Crew, WantedTime
 from services.chassis.norway import at_local_time
 from tests.storage.cases.driver import Driver
-from tests.storage.cases.ordering import FRIDAY, THURSDAY, ZONE, ordering
+from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, ZONE, ordering
 from tests.storage.cases.parties.test_parties import PRO, joined
-from tests.storage.cases.people import FIRM
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, COLLEAGUE, FIRM
 
 LATER = date(2026, 10, 29)
 """A Thursday after the end of summer time."""
@@ -56,6 +58,7 @@ def test_accepting_the_shut_off_accepts_its_turn_on(driver: Driver, pair: Pair) 
     first, second = driver.published("order_planned")
     assert first["turn_on"]["starts_at"] == second["order"]["starts_at"]
     assert (first["must_notify"], second["with_shut_off"]) == (True, True)
+    assert driver.refused(AcceptOrder(order_id=on), CASEWORKER).code == "RoleMissing"
 
 
 @pytest.mark.parametrize("postponed", [False, True])
@@ -90,6 +93,8 @@ def test_firm_asks_for_a_new_time_for_both(driver: Driver, pair: Pair) -> None:
     driver.request(AcceptOrder(order_id=off), ZONE)
     driver.request(ChangeOrder(order_id=off, wanted=WantedTime(day=FRIDAY)), FIRM)
     assert state(driver, on) == ("sent", FRIDAY, 12)
+    changed = [x["order"]["order_id"] for x in driver.published("order_placed") if x["changed"]]
+    assert changed == [off, on]
 
 
 def test_party_cannot_move_the_applicants_turn_on(driver: Driver, approved: CaseView) -> None:
@@ -115,6 +120,8 @@ def test_turn_on_waits_if_it_lands_on_a_day_off(driver: Driver, pair: Pair) -> N
     driver.request(move(on, FRIDAY, 12), ZONE)
     driver.request(move(off, date(2026, 9, 18), 8), ZONE)
     assert state(driver, on) == ("sent", date(2026, 9, 19), 12)
+    assert [each["order"]["order_id"] for each in driver.published("order_progressed")] == [on]
+    assert driver.published("order_planned")[-1]["turn_on"] is None
 
 
 def test_turn_on_that_another_shut_off_needs_stays(
@@ -140,3 +147,48 @@ def test_completing_before_the_window_needs_confirmation(driver: Driver, pair: P
     assert driver.request(off, ZONE).status == "done"
     assert [each.code for each in driver.refused(on, ZONE).errors] == ["before_window"]
     assert driver.request(on.model_copy(update={"sure": True}), ZONE).status == "done"
+
+
+def test_no_other_move_is_questioned_as_a_longer_outage(driver, pair):
+    off, on = pair
+    for request in (move(on, THURSDAY, 10), move(off, FRIDAY, 8), move(off, MONDAY.date(), 12)):
+        checked = request.model_copy(update={"check_time": True})
+        assert driver.request(checked, ZONE).status == "planned"
+
+
+def test_turn_on_cannot_be_done_before_its_shut_off(driver, pair):
+    for check_time in (False, True):
+        refusal = driver.refused(CompleteOrder(order_id=pair[1], check_time=check_time), ZONE)
+        assert refusal.facts["reason"] == "not_shut_off"
+
+
+def test_turn_on_that_is_confirmed_by_an_unchanged_shut_off_is_announced(driver, approved):
+    off = driver.request(ordering(approved), FIRM).order_id
+    driver.request(AcceptOrder(order_id=off), ZONE)
+    on = driver.request(ordering(approved, at=12, kind="turn_on"), FIRM).order_id
+    driver.request(move(off, THURSDAY, 8), ZONE)
+    planned = driver.published("order_planned")[-1]
+    assert (planned["order"]["order_id"], planned["with_shut_off"]) == (on, False)
+
+
+def test_colleague_who_ordered_the_turn_on_gets_a_separate_confirmation(driver, approved):
+    off = driver.request(ordering(approved), FIRM).order_id
+    driver.request(CancelOrder(order_id=driver.request(ordering(approved), FIRM).order_id), FIRM)
+    driver.request(ordering(approved, at=12, kind="turn_on"), COLLEAGUE)
+    driver.request(AcceptOrder(order_id=off), ZONE)
+    assert [each["with_shut_off"] for each in driver.published("order_planned")] == [False, False]
+
+
+def test_shut_off_is_accepted_alone_once_turn_ons_are_not_offered(driver, pair):
+    [rule] = (x for x in driver.request(GetOrderRules(), FIRM).kinds if x.kind == "turn_on")
+    ended = rule.model_dump(include={"windows", "lead", "change"}) | {"offered": False}
+    driver.request(SetOrderRules(kinds={"turn_on": ended}), ADMINISTRATOR)
+    driver.request(AcceptOrder(order_id=pair[0]), ZONE)
+    assert [state(driver, each)[0] for each in pair] == ["accepted", "sent"]
+
+
+def test_started_turn_on_is_not_moved_with_its_shut_off(driver, pair):
+    off, on = pair
+    driver.request(StartOrder(order_id=on), ZONE)
+    driver.request(move(off, MONDAY.date(), 12), ZONE)
+    assert state(driver, on) == ("started", THURSDAY, 12)

@@ -232,6 +232,7 @@ def test_neighbours_must_be_notified_again_when_the_time_changes(
         True,
     ]
     assert not driver.request(tell, FIRM).told_wrong_time
+    assert [x["must_notify"] for x in driver.published("order_planned")] == [True, False, True]
 
 
 def test_completing_a_turn_on_by_mistake_can_be_undone(driver: Driver, approved: CaseView) -> None:

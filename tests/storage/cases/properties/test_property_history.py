@@ -147,3 +147,15 @@ def test_a_former_applicant_sees_the_case_as_it_was_at_the_transfer(driver: Driv
     assert (seen.status, seen.firm.name, found.orders) == ("in_progress", FIRM.firm_name, [])
     assert seen.former_until is not None
     assert history(driver, FIRM, bnr=13).cases == []
+
+
+def test_only_a_notice_that_is_accepted_without_a_decision_is_shown_as_noted(driver):
+    driver.decided(outcome="approved", properties=HERE)
+    driver.request(AcceptNotice(case_id=driver.submitted(properties=HERE).case_id), CASEWORKER)
+    found = history(driver)
+    assert ([case.noted for case in found.cases], found.separators) == ([True, False], [])
+
+
+def test_the_survey_of_a_draft_is_not_listed(driver):
+    driver.draft("PLUG", properties=HERE, survey=["plugg.pdf"])
+    assert history(driver, FIRM).surveys == []

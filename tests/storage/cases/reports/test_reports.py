@@ -7,6 +7,7 @@ from datetime import date, timedelta
 import pytest
 
 from services.cases.contract.operations.catalogue import GetCaseType
+from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenCase
 from services.cases.contract.operations.orders import (
     AcceptOrder,
@@ -193,3 +194,29 @@ def test_changes_made_by_the_previous_release_during_an_upgrade_are_added(driver
     report = driver.request(GetCaseReport(), APPROVER)
     assert (report.total.received, report.total.median_days) == (3, 3)
     assert (report.total.within_deadline, report.backlog.total.with_firm) == (1, 1)
+
+
+def test_a_period_of_ten_years_includes_the_month_of_its_last_day(driver):
+    report = driver.request(GetCaseReport(since=date(2016, 1, 1), until=date(2026, 1, 1)), APPROVER)
+    assert report.by_month[-1].month == date(2026, 1, 1)
+
+
+def test_a_waiting_case_is_in_one_age_group_and_meets_no_deadline_if_withdrawn(driver):
+    driver.at(MONDAY)
+    case = driver.submitted()
+    for days, group in ((7, (0, 7)), (1, (8, 14))):
+        driver.later(days=days)
+        ages = driver.request(GetCaseReport(), APPROVER).backlog.by_age
+        assert [(each.from_days, each.to_days) for each in ages if each.cases] == [group]
+    driver.request(WithdrawCase(case_id=case.case_id), FIRM)
+    assert driver.request(GetCaseReport(), APPROVER).total.within_deadline == 0
+
+
+def test_only_cases_that_were_received_here_and_changed_within_a_day_are_repaired(driver):
+    driver.at(MONDAY)
+    driver.submitted()
+    brought(driver, ENDED.replace("Godkjent", "Avslått"))
+    for minutes, repaired in ((24 * 60 - 1, 1), (2, 0)):
+        rounds.clear()
+        driver.later(minutes=minutes)
+        assert driver.run_task("repair_handling_rounds") == repaired

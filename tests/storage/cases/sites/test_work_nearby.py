@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from datetime import datetime, time
+from datetime import date, datetime, time
 
 import pytest
 
-from services.cases.contract.operations.completion import DeliverCompletion, DeliverItem
+from services.cases.contract.operations.completion import CheckItem, DeliverCompletion, DeliverItem
 from services.cases.contract.operations.endings import CloseCase, ReportStart
-from services.cases.contract.operations.orders import CancelOrder, CompleteOrder
+from services.cases.contract.operations.orders import CancelOrder, CompleteOrder, PlaceOrder
 from services.cases.contract.operations.sites import ListWorkNearby
 from services.cases.sites.rules import contacts_in
 from services.chassis.clock import OSLO
 from services.chassis.geometry import METRES_PER_DEGREE
 from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, TOLD, ZONE, ordering
-from tests.storage.cases.people import CASEWORKER, FIRM
+from tests.storage.cases.people import CASEWORKER, FIRM, OTHER_STAFF
 from tests.storage.cases.search.test_case_map import HERE, place
 
 DUTY = CASEWORKER.model_copy(update={"roles": frozenset({"duty_officer"})})
@@ -148,3 +148,45 @@ def test_only_the_utilitys_own_staff_see_the_work(driver):
 )
 def test_a_number_is_found_in_free_text(text, expected):
     assert [(each.name, each.phone) for each in contacts_in([text, text])] == expected
+
+
+def test_work_without_an_end_date_is_shown_for_30_days_and_the_overrun(driver):
+    permitted(driver, place(10), planned_end=None)
+    for day, shown in ((16, True), (17, False)):
+        driver.at(morning_of(date(2026, 12, day)))
+        assert bool(sites(driver)) is shown
+
+
+def test_only_the_shut_off_that_is_done_leaves_the_water_off_for_its_own_utility(driver):
+    case = permitted(driver, place(10))
+    off = driver.request(ordering(case), FIRM)
+    driver.request(CompleteOrder(order_id=off.order_id), ZONE)
+    driver.request(ordering(case, FRIDAY), FIRM)
+    assert [each.number for each in driver.request(QUERY, DUTY).sites[0].shut_offs] == [off.number]
+    assert sites(driver, OTHER_STAFF) == []
+    driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
+    driver.later(days=31)
+    assert sites(driver) == []
+
+
+def test_an_urgent_order_is_shown_until_the_day_after_it_is_done(driver):
+    case = permitted(driver, place(10))
+    urgent = PlaceOrder(
+        case_id=case.case_id, kind="tapping", urgent=True, details={"description": "Åpen grøft"}
+    )
+    order = driver.request(urgent, FIRM)
+    driver.later(days=1)
+    assert sites(driver) == [(case.case_id, "planned", 10)]
+    driver.request(CompleteOrder(order_id=order.order_id), ZONE)
+    driver.later(days=1)
+    assert sites(driver) == []
+
+
+def test_a_survey_is_not_shown_to_another_utility_beyond_the_radius_or_once_returned(driver):
+    case = permitted(driver, place(250))
+    on = {"case_id": case.case_id, "item": "survey"}
+    driver.request(DeliverItem(**on, document_ids=[driver.uploaded(case)]), FIRM)
+    assert [len(driver.request(QUERY, each).surveys) for each in (DUTY, OTHER_STAFF)] == [1, 0]
+    assert driver.request(ListWorkNearby(lat=HERE[0], lon=HERE[1] + 0.005), DUTY).surveys == []
+    driver.request(CheckItem(**on, approved=False, reason="Feil høyde"), CASEWORKER)
+    assert driver.request(QUERY, DUTY).surveys == []

@@ -288,3 +288,17 @@ def test_editor_can_set_a_zones_contact_details(town: Driver) -> None:
     assert town.refused(SetZoneContact(code="borte"), EDITOR).code == "ZoneNotFound"
     elsewhere = OTHER_STAFF.model_copy(update={"roles": frozenset({"editor"})})
     assert town.refused(wanted, elsewhere).code == "ZoneNotFound"
+
+
+def test_a_new_zone_is_published_and_its_changes_leave_the_others(town):
+    before = town.request(ListZones(), CASEWORKER).items
+    town.request(zone("vest"), ADMINISTRATOR)
+    assert [each["kind"] for each in town.published("reference_data_changed")].count("zones") == 2
+    town.request(SetZoneContact(code="vest", email="ny@vann.example"), EDITOR)
+    assert town.request(ListZones(), CASEWORKER).items[:1] == before
+
+
+def test_an_ended_case_cannot_be_returned_to_the_queue(driver):
+    case = driver.request(WithdrawCase(case_id=driver.assigned().case_id), FIRM)
+    give_back = AssignCase(case_id=case.case_id, person_id="none")
+    assert driver.refused(give_back, CASEWORKER).code == "ActionNotOpen"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from copy import deepcopy
 from datetime import date
 
 import pytest
@@ -108,3 +109,11 @@ def test_data_files_name_existing_fields_and_certificates() -> None:
     named = {*not_copied, *rules.promises, *rules.person.names, *warning_rules().planned_dates}
     assert named <= FIELDS
     assert all(qualification_type(kind) for each in rules.proofs for kind in each.certificates)
+
+
+def test_an_optional_list_of_firms_gets_no_unfinished_row():
+    source = deepcopy(TYPES["SAN"].source)
+    [firms] = (x for step in source["steps"] for x in step["fields"] if x["name"] == "firms")
+    for is_required in (True, False):
+        firms["required"] = is_required
+        assert ("firms" in about_firm(CaseType(source), ADA, [])) is is_required

@@ -104,3 +104,20 @@ def test_a_text_that_is_shortened_gets_a_remark() -> None:
 def test_the_most_exact_header_wins() -> None:
     header = ["Dato", "Mottatt", "Adresse", "Sted", "Søker", "Foretak"]
     assert columns_of(header) == [None, "received", "address", None, None, "firm"]
+
+
+@pytest.mark.parametrize("written", ["gnr 164 bnr 123 og bnr 124", "4601-164/123/1/2/3"])
+def test_a_property_with_too_many_numbers_is_not_guessed(written):
+    assert read(gnr=written) == (None, ["gnr property_ambiguous"])
+
+
+def test_a_first_number_that_may_be_the_municipality_is_not_guessed():
+    assert read(replace(WORDS, kommunenr="0301"), gnr="301/164/123") == (
+        None,
+        ["gnr property_ambiguous"],
+    )
+
+
+def test_a_row_may_be_from_today_fill_its_title_and_repeat_a_number():
+    case, problems = read(received="2026-03-02", title="x" * 200, gnr="164/123/1/2", bnr="123")
+    assert (case.place.key, problems) == ("4601-164/123/1/2", [])

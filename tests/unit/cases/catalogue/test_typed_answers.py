@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.receipt import answers_for_receipt
+from services.cases.catalogue.receipt import answers_for_receipt, kind_of_work, technical_answers
 from services.cases.contract.errors import InvalidForm
 from tests.unit.cases.catalogue.test_answers import PLACE, RORM, SAN, TYPES
 
@@ -102,3 +102,21 @@ def test_stored_rows_that_fail_a_newer_rule_become_unfinished() -> None:
         {},
         {"plugs": [{"plugged_on": "0026-12-12", "depth": "1,125", "tight": "yes"}]},
     )
+
+
+def test_a_draft_does_not_retain_unfinished_text_with_a_nul_character():
+    with pytest.raises(InvalidForm) as refusal:
+        RORM.read_draft({"pipe_length": "tolv\0", "planned_start": "snart"})
+    assert [error.field for error in refusal.value.errors] == ["pipe_length"]
+
+
+def test_a_letter_states_the_specifications_and_the_owner_sees_only_the_kind_of_work():
+    answers = {"work_kind": "repair", "pipe_services": ["water"], "description": "Lekk rør"}
+    assert len(technical_answers(RORM, answers)) == 2
+    [line] = kind_of_work(RORM, answers).splitlines()
+    assert "Reparasjon" in line
+
+
+def test_only_free_text_is_searched():
+    found = RORM.text_answers({"work_kind": "repair", "description": "Lekk rør"})
+    assert [text for _, text in found] == ["Lekk rør"]

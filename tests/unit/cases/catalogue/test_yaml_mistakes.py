@@ -32,6 +32,7 @@ SOURCE = example("case-types.md", "yaml")
         ("minimum: 1", "minimum: .nan", "wrong_value"),
         ("version: 1001", "version: 20270101001", "wrong_value"),
         ("type: number", "type: [number]", "wrong_value"),
+        ("only: [photos]", "only: [[photos]]", "wrong_value"),
         ("only: [photos]", "only:", "wrong_value"),
         ("only: [photos]", "with: {photos: true}", "wrong_value"),
     ],

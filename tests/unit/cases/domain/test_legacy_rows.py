@@ -112,3 +112,7 @@ def test_status_has_only_the_meaning_it_was_mapped_to() -> None:
     explained = {("status", "i bero"): "in_progress", ("status", "arkiv"): "closed"}
     known = vocabulary([], explained, "4601").statuses
     assert (known["i bero"], known["arkiv"]) == ("in_progress", "closed")
+
+
+def test_a_mapping_to_a_type_that_is_no_longer_offered_is_ignored(words):
+    assert faults(words, type="graving") == {"type": "word_unknown"}

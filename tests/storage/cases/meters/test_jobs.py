@@ -1,0 +1,221 @@
+"""Completing, correcting and billing accepted meter work. See docs/meters.md."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.cases.contract.operations.completion import DeliverCompletion, DeliverItem
+from services.cases.contract.operations.duties import AnswerDuty
+from services.cases.contract.operations.endings import (
+    AcceptNotice,
+    CloseCase,
+    ReopenNotice,
+    ReportStart,
+    UndoWorkReport,
+)
+from services.cases.contract.operations.meters import (
+    DismissMeterJob,
+    ExportMeterSwaps,
+    GetMeterExport,
+    ListMeters,
+    ListMeterSwaps,
+    ListWaitingMeterJobs,
+    ReportMeterWork,
+)
+from tests.storage.cases.complete_forms import PROPERTY
+from tests.storage.cases.meter_forms import day, swap
+from tests.storage.cases.meters.test_register import OTHER_ADMINISTRATOR, ROW, UNAPPROVED, load
+from tests.storage.cases.people import (
+    ADMINISTRATOR,
+    BERGEN,
+    CASEWORKER,
+    ELSEWHERE,
+    FIRM,
+    OTHER_STAFF,
+    TRAINING,
+)
+
+
+def accepted(driver, *numbers, firm=FIRM, staff=CASEWORKER, **changes):
+    case = driver.submitted("VMAL", firm, **swap(*numbers, **{"properties": [PROPERTY]} | changes))
+    return driver.request(AcceptNotice(case_id=case.case_id, sure=True), staff)
+
+
+def report(case, **answers):
+    return ReportMeterWork(case_id=case.case_id, **answers)
+
+
+def lines(driver, case):
+    return driver.request(ListMeterSwaps(case_id=case.case_id), ADMINISTRATOR).items
+
+
+def waiting(driver, actor=CASEWORKER):
+    return {
+        each.number: each.repeats for each in driver.request(ListWaitingMeterJobs(), actor).items
+    }
+
+
+def conflicts(driver):
+    return [each.number for each in driver.request(ListMeters(conflicts=True), CASEWORKER).items]
+
+
+def reopen(driver, case):
+    driver.request(ReopenNotice(case_id=case.case_id, reason="Feil måler"), CASEWORKER)
+
+
+def test_a_corrected_day_is_not_ahead_and_needs_confirmation_beyond_90_days(driver):
+    case = accepted(driver)
+    for days, code in ((1, "meter_date_ahead"), (-91, "meter_date_early")):
+        [error] = driver.refused(report(case, done_on=day(days)), CASEWORKER).errors
+        assert error.code == code
+    for days, sure in ((0, False), (-90, False), (-91, True)):
+        driver.request(report(case, done_on=day(days), sure=sure), CASEWORKER)
+        assert str(lines(driver, case)[-1].done_on) == day(days)
+    assert len(driver.published("meter_work_reported")) == 3
+    assert (
+        driver.refused(report(case, seen=case.meter_work.version), CASEWORKER).code == "Overtaken"
+    )
+
+
+def test_saving_a_billed_job_unchanged_records_nothing(driver):
+    case = accepted(driver)
+    work = driver.request(report(case, done_on=day(-1)), CASEWORKER).meter_work
+    assert (work.is_waiting, work.has_line) == (False, True)
+    assert len(lines(driver, case)) == 1
+    assert driver.published("meter_work_reported") == driver.recorded("meter_work_confirmed") == []
+
+
+def test_an_approved_firm_can_add_only_the_missing_number_until_the_job_is_dismissed(driver):
+    case = accepted(driver, "1000", None)
+    driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
+    number = report(case, new_meter_number="1001")
+    assert driver.refused(number, UNAPPROVED).code == "FirmNotApproved"
+    assert driver.refused(report(case, done_on=day(-2)), FIRM).code == "ActionNotOpen"
+    [error] = driver.refused(report(case), FIRM).errors
+    assert (error.field, error.code) == ("new_meter_number", "missing")
+
+    driver.request(dismiss := DismissMeterJob(case_id=case.case_id), CASEWORKER)
+    assert driver.recorded("meter_job_dismissed") == [(f"case:{case.case_id}", "signe", {})]
+    assert driver.noted(case, "dismiss_meter_job", CASEWORKER) == [{}]
+    assert (
+        driver.refused(dismiss, CASEWORKER).code
+        == driver.refused(number, FIRM).code
+        == "ActionNotOpen"
+    )
+
+
+def test_a_repeat_is_billed_by_an_audited_confirmation_and_not_by_a_correction(driver):
+    first, second = accepted(driver), accepted(driver)
+    work = driver.request(report(second, old_meter_reading=1235, sure=True), CASEWORKER).meter_work
+    assert (work.has_line, waiting(driver)) == (False, {second.number: first.number})
+    assert waiting(driver, OTHER_STAFF) == {}
+
+    driver.request(report(second, sure=True), CASEWORKER)
+    assert [each.old_reading for each in lines(driver, second)] == [1235]
+    assert driver.recorded("meter_work_confirmed") == [(f"case:{second.case_id}", "signe", {})]
+    assert driver.noted(second, "confirm_meter_work", CASEWORKER) == [{}]
+
+
+@pytest.mark.parametrize(
+    ("days", "place", "is_held"),
+    [(60, {}, True), (61, {}, False), (1, {"bnr": 7, "address": "Lia 7"}, False)],
+)
+def test_the_same_new_meter_repeats_a_job_at_its_place_for_60_days(driver, days, place, is_held):
+    accepted(driver, "1000", "1001")
+    driver.later(days=days)
+    accepted(driver, "2000", "1001", properties=[PROPERTY | place])
+    assert bool(waiting(driver)) is is_held
+
+
+def test_a_utility_exports_and_reads_only_its_own_lines(driver):
+    case = accepted(driver)
+    other = accepted(driver, firm=ELSEWHERE, staff=OTHER_STAFF)
+    for actor in (ADMINISTRATOR, OTHER_ADMINISTRATOR, ADMINISTRATOR):
+        driver.request(ExportMeterSwaps(), actor)
+
+    assert driver.request(GetMeterExport(number=1), ADMINISTRATOR).items == lines(driver, case)
+    assert (
+        driver.refused(ListMeterSwaps(case_id=other.case_id), ADMINISTRATOR).code == "CaseNotFound"
+    )
+    assert driver.recorded("meter_swaps_exported") == [
+        (f"utility:{name}", "adam", {"count": 1}) for name in (BERGEN, TRAINING)
+    ]
+
+
+def test_an_undone_job_affects_no_other_job_or_utility(driver):
+    other = accepted(driver, "2000", "2001")
+    reopen(driver, accepted(driver, "1000", "1001"))
+    load(driver, {"number": "1001", "address": "Storgata 1"}, actor=OTHER_ADMINISTRATOR)
+
+    assert driver.request(ListMeters(conflicts=True), OTHER_STAFF).items == []
+    assert (driver.look(other, CASEWORKER).meter_work.has_line, waiting(driver)) == (True, {})
+
+
+def test_only_rows_that_agree_with_an_undone_job_are_conflicts_until_it_is_accepted(driver):
+    case = accepted(driver, "1000", "1001")
+    load(driver, ROW | {"read_on": day(-1)}, ROW | {"number": "1001", "read_on": day(0)})
+    reopen(driver, case)
+    assert conflicts(driver) == ["1001"]
+    driver.request(AcceptNotice(case_id=case.case_id, sure=True), CASEWORKER)
+    assert conflicts(driver) == []
+
+
+def test_a_doubtful_correction_by_staff_is_billed_once_they_confirm_it(driver):
+    case = accepted(driver)
+    [error] = driver.refused(report(case, new_meter_reading=101), CASEWORKER).errors
+    assert error.code == "reading_not_new"
+    driver.request(report(case, new_meter_reading=101, sure=True), CASEWORKER)
+    assert lines(driver, case)[-1].new_reading == 101
+
+
+def test_staff_can_correct_the_reading_while_the_new_number_is_awaited(driver):
+    case = accepted(driver, "1000", None, fitted_on=None)
+    corrected = driver.request(report(case, old_meter_reading=1240), CASEWORKER)
+    assert corrected.meter_work.missing == ["new_meter_number"]
+    assert corrected.values["old_meter_reading"] == 1240
+
+
+def completed(driver, case, **more):
+    photo = DeliverItem(
+        case_id=case.case_id, item="meter_photo", document_ids=[driver.uploaded(case)]
+    )
+    driver.request(photo, FIRM)
+    return driver.request(DeliverCompletion(case_id=case.case_id, **more), FIRM)
+
+
+@pytest.mark.parametrize(("days", "is_asked"), [(-1, False), (0, True)])
+def test_the_final_reading_is_asked_for_unless_the_work_came_before_the_notice(
+    driver, days, is_asked
+):
+    case = accepted(driver, fitted_on=None)
+    driver.request(ReportStart(case_id=case.case_id), FIRM)
+    driver.request(UndoWorkReport(case_id=case.case_id, reason="Feil sak"), CASEWORKER)
+    assert bool(completed(driver, case, completed_on=day(days)).meter_work) is is_asked
+
+
+def test_a_reading_that_is_corrected_before_the_work_is_not_final(driver):
+    case = accepted(driver, fitted_on=None)
+    driver.request(report(case, old_meter_reading=1240), CASEWORKER)
+    assert list(completed(driver, case).meter_work.values) == ["old_meter_reading"]
+
+
+def test_a_returned_meter_does_not_bring_back_a_dismissed_repeat(driver):
+    _, case = accepted(driver), accepted(driver)
+    driver.request(DismissMeterJob(case_id=case.case_id), CASEWORKER)
+    returned = AnswerDuty(
+        case_id=case.case_id, duty_id=case.duties[0].duty_id, text="Levert", number=1234
+    )
+    driver.request(returned, FIRM)
+    assert waiting(driver) == {}
+
+
+def test_only_staff_see_that_a_confirmed_warning_awaits_their_check(driver):
+    case = accepted(driver, "1000", None, fitted_on=None)
+    driver.request(report(case, new_meter_number="1001", new_meter_reading=900, sure=True), FIRM)
+    assert not completed(driver, case).meter_work.is_doubted
+    assert driver.look(case, CASEWORKER).meter_work.is_doubted
+
+
+def test_a_row_that_repeats_a_billed_job_changes_nothing(driver):
+    accepted(driver, "1000", "1001")
+    assert load(driver, {"number": "1001", "address": "Storgata 1"}) == {"unchanged": 1}

@@ -57,6 +57,10 @@ class Driver:
             self.request(request, actor)
         return output.value
 
+    def error_codes(self, request: Request[Any], actor: Actor) -> list[str]:
+        """Return the codes of the field errors with which the operation is refused."""
+        return [error.code for error in self.refused(request, actor).errors]
+
     def consume(self, event: Event, actor: Actor = SYSTEM) -> None:
         """Deliver another service's event to its handler."""
         with begin(actor) as work:

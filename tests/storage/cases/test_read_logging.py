@@ -23,6 +23,7 @@ def test_opening_a_case_is_logged_once_an_hour_for_each_reader(driver: Driver) -
     driver.request(GetCaseForStream(case_id=case.case_id), ADMINISTRATOR)
     driver.refused(GetCase(case_id=case.case_id), STRANGER)
     driver.look(case, FIRM)
+    driver.look(driver.draft(), FIRM)
     for _ in range(3):
         driver.later(minutes=40)
         driver.look(case, CASEWORKER)

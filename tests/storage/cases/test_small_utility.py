@@ -14,7 +14,7 @@ from services.identity.contract.events.utilities import UtilityConfigured
 from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.fees.test_fees import lines, set_price
 from tests.storage.cases.ordering import ordering
-from tests.storage.cases.people import ADMINISTRATOR, BOTH, FIRM
+from tests.storage.cases.people import ADMINISTRATOR, BOTH, FIRM, TRAINING
 
 
 def configure(driver: Driver, **settings: Any) -> None:
@@ -38,6 +38,11 @@ def test_only_the_chosen_types_are_decided_alone_and_both_steps_are_logged(drive
         (f"case:{alone}", BOTH.user_id, {"outcome": "approved"})
     ]
     assert driver.recorded("rules_set")[0][2]["after"]["decide_alone"] == ["RORM"]
+    assert [each["may_decide_alone"] for each in driver.published("decision_proposed")] == [
+        True,
+        False,
+        False,
+    ]
 
 
 def test_work_starts_without_the_order_that_cannot_be_placed(driver: Driver) -> None:
@@ -49,6 +54,7 @@ def test_work_starts_without_the_order_that_cannot_be_placed(driver: Driver) -> 
     assert reasons(driver.look(case))["report_start"] is None
     assert driver.refused(ordering(case), FIRM).facts["reason"] == "orders_off"
     assert driver.request(ListCaseTypes(utility=FIRM.utility)).work == []
+    assert [each["kind"] for each in driver.published("reference_data_changed")] == ["utility"]
 
 
 def test_nothing_is_charged_for_a_case_sent_or_decided_while_fees_are_off(driver: Driver) -> None:
@@ -73,3 +79,16 @@ def test_an_outlet_is_in_the_utilitys_zone_and_is_questioned_in_another(driver: 
         draft = driver.draft("UTSL", outlet_east=604_500, outlet_north=7_776_500, **answers)
         check = driver.request(CheckCase(case_id=draft.case_id), FIRM)
         assert [each.code for each in check.warnings if each.field == "outlet_east"] == codes
+
+
+def test_another_utilitys_rule_does_not_make_an_own_proposal_my_turn(driver: Driver) -> None:
+    driver.request(
+        SetRules(decide_alone=["RORM"]), ADMINISTRATOR.model_copy(update={"utility": TRAINING})
+    )
+    driver.request(
+        ProposeDecision(
+            case_id=driver.assigned().case_id, outcome="approved", text="Greit", sure=True
+        ),
+        BOTH,
+    )
+    assert driver.request(GetQueueCounts(), BOTH).my_turn == 0

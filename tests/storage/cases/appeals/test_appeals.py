@@ -175,6 +175,8 @@ def test_without_a_decision_there_is_nothing_to_appeal(driver: Driver) -> None:
     refusal = driver.refused(AppealDecision(case_id=case.case_id, text="Uenig"), FIRM)
     assert refusal.code == "NothingToAppeal"
     assert reasons(driver.look(case))["appeal"] == "nothing_to_appeal"
+    with_file = AppealDecision(case_id=case.case_id, text="Uenig", document_ids=["unknown"])
+    assert driver.refused(with_file, FIRM).code == "NothingToAppeal", "no retry would help"
 
 
 def test_freeze_does_not_block_an_appeal_and_its_files_must_be_known(driver: Driver) -> None:

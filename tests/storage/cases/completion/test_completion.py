@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date, datetime, timedelta
 
+import pytest
+
 from services.cases.contract.operations.appeals import AppealDecision, OverturnDecision
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
@@ -70,6 +72,7 @@ def test_from_an_accepted_notice_to_a_closed_case(driver: Driver) -> None:
     assert started.started_at.astimezone(OSLO).date() == friday.started_on
     done = driver.request(DeliverCompletion(case_id=case.case_id), FIRM)
     assert (done.status, done.waiting_on) == ("completion_reported", "firm")
+    assert done.expected_by is None, "there is nothing to check yet"
     assert done.due_at is not None
     assert (done.due_at - timedelta(seconds=1)).date() == date(2026, 9, 21), "two weeks"
     _deliver(driver, case, *_missing(driver, case))
@@ -345,3 +348,27 @@ def test_item_approved_by_mistake_can_be_reset_for_review(driver: Driver) -> Non
     meant = CheckItem(case_id=case.case_id, item=item, approved=True)
     driver.request(meant, CASEWORKER)
     assert _photos(driver, case).status == "approved"
+
+
+def test_work_may_have_started_up_to_30_days_before_the_case(
+    driver: Driver, approved: CaseView
+) -> None:
+    early, start = (
+        ReportStart(case_id=approved.case_id, started_on=date(2026, 8, day)) for day in (7, 8)
+    )
+    assert driver.error_codes(early, FIRM) == ["before_case"]
+    assert driver.request(start, FIRM).status == "under_construction"
+
+
+@pytest.mark.parametrize(("item", "count"), [("trench_photos", 2), ("as_built_plan", 1)])
+def test_added_photos_join_returned_site_photos_but_replace_a_drawing(
+    driver: Driver, approved: CaseView, item: str, count: int
+) -> None:
+    on = {"case_id": approved.case_id, "item": item}
+    _deliver(driver, approved, item)
+    driver.request(CheckItem(**on, approved=False, reason="Uklart"), CASEWORKER)
+    assert driver.published("item_checked")[0]["record"] is None, "a firm gets no letter"
+    more = DeliverItem(**on, document_ids=[driver.uploaded(approved)], adds_photos=True)
+    assert [
+        len(each.document_ids) for each in driver.request(more, FIRM).items if each.item == item
+    ] == [count]

@@ -18,10 +18,12 @@ from services.cases.contract.operations.endings import AcceptNotice, CloseCase, 
 from services.cases.contract.types.case import CaseView
 from services.cases.model import Case
 from services.chassis.db.transaction import begin
+from services.documents.contract.events import DocumentPublished
 from tests.storage.cases.case_rules.test_acceptance import submit_scanned, switch
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.meter_forms import swap
-from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
+from tests.storage.cases.parties.test_parties import PRO, joined
+from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, READER, SYSTEM
 
 
 def complete(driver: Driver, case: CaseView) -> None:
@@ -81,6 +83,11 @@ def test_case_closed_by_an_earlier_release_gets_one_on_request(
     with begin(SYSTEM) as work:
         work.session.execute(update(Case).values(completion_letter_at=None))
     driver.later(days=100)
+    driver.consume(
+        DocumentPublished(
+            case_id=approved.case_id, document_id="later", filename="a.pdf", kind="ANNET"
+        )
+    )
     for _ in range(2):
         assert driver.request(
             OrderCompletionLetter(case_id=approved.case_id), FIRM
@@ -95,3 +102,22 @@ def test_no_file_is_taken_back_from_a_closed_case(driver, approved):
     driver.request(CloseCase(**on), CASEWORKER)
     take_back = TakeBackFile(**on, item="trench_photos", document_id=photo)
     assert driver.refused(take_back, FIRM).code == "ActionNotOpen"
+
+
+def test_read_access_is_not_enough_to_order_the_letter(driver: Driver, approved: CaseView) -> None:
+    joined(driver, approved)
+    order = OrderCompletionLetter(case_id=approved.case_id)
+    assert [driver.refused(order, actor).code for actor in (PRO, READER)] == [
+        "NotYourPart",
+        "RoleMissing",
+    ]
+
+
+def test_closing_asks_for_no_confirmation_without_orders(
+    driver: Driver, approved: CaseView
+) -> None:
+    complete(driver, approved)
+    approval = ApproveDocumentation(
+        case_id=approved.case_id, check_orders=True, check_water=True, check_turned_on=True
+    )
+    assert driver.request(approval, CASEWORKER).completed

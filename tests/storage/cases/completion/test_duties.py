@@ -9,6 +9,7 @@ from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.duties import AnswerDuty, ListDuties
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase
+from services.cases.contract.operations.overview import GetOverview
 from services.cases.contract.operations.queue import GetQueueCounts
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.types.case import CaseView
@@ -165,6 +166,9 @@ def test_firm_lists_its_open_obligations_and_the_utility_the_overdue_ones(driver
     assert [(each.case.number, each.firm.name) for each in late] == [(first.number, FIRM.firm_name)]
     for outsider in (STRANGER, OTHER_STAFF, EDITOR):
         assert driver.request(ListDuties(), outsider).items == []
+    driver.request(_answer(first, _open(driver, first)["separator_report"]), FIRM)
+    assert driver.request(GetQueueCounts(), CASEWORKER).overdue_duties == 0
+    assert [driver.request(GetOverview(), firm).duties for firm in (FIRM, STRANGER)] == [3, 0]
 
 
 def test_permission_to_answer_an_obligation(driver: Driver) -> None:
@@ -177,3 +181,13 @@ def test_permission_to_answer_an_obligation(driver: Driver) -> None:
     refused = driver.refused(answer.model_copy(update={"case_id": other.case_id}), FIRM)
     assert refused.code == "ActionNotOpen"
     assert clock.now() < _open(driver, case)["separator_report"].due_at
+
+
+def test_an_ordinary_permit_states_its_start_deadline_and_no_obligation(
+    driver: Driver, approved: CaseView
+) -> None:
+    permit = driver.published("decision_recorded")[0]["permit"]
+    assert (datetime.fromisoformat(permit["start_by"]), permit["duties"]) == (
+        approved.lapses_at,
+        [],
+    )

@@ -237,6 +237,7 @@ def test_clerical_correction_leaves_the_decision_in_force(driver: Driver) -> Non
     for wrong, code in (
         ({"conditions": ["Meld fra", "Mål inn"]}, "same_number"),
         ({"conditions": ["Meld fra"]}, "unchanged"),
+        ({"conditions": []}, "required"),
     ):
         refusal = driver.refused(mend.model_copy(update=wrong), APPROVER)
         assert [each.code for each in refusal.errors] == [code]

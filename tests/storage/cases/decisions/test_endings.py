@@ -206,7 +206,7 @@ def test_lapse_warning_is_due_exactly_at_the_boundary(driver: Driver) -> None:
 def test_case_closed_by_mistake_is_restored_to_its_previous_state(driver: Driver) -> None:
     case = driver.decided(outcome="approved_with_conditions")
     closed = driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
-    assert closed.lapses_at is None
+    assert (closed.lapses_at, closed.stage) == (None, case.stage)
     further_on = driver.decided(outcome="approved")
     driver.request(DeliverCompletion(case_id=further_on.case_id), FIRM)
     reopen = ReopenCase(case_id=case.case_id, reason="Lukket ved en feil")
@@ -226,6 +226,7 @@ def test_case_closed_by_mistake_is_restored_to_its_previous_state(driver: Driver
 
 def test_approval_without_work_is_closed_without_confirmation(driver: Driver) -> None:
     case = driver.decided("VANNPOST", "approved")
+    assert not driver.look(case).sees_pipes
     assert driver.request(CloseCase(case_id=case.case_id), CASEWORKER).status == "closed"
 
 
@@ -235,3 +236,13 @@ def test_an_approval_does_not_lapse_while_it_is_appealed(driver: Driver) -> None
     driver.request(AppealDecision(case_id=case.case_id, text="Vilkåret er for strengt"), FIRM)
     driver.at(case.lapses_at)
     assert (driver.run_task("lapse_approvals"), driver.look(case).status) == (0, "appealed")
+
+
+def test_a_declined_map_order_needs_no_document(driver: Driver) -> None:
+    decline = CloseCase(
+        case_id=driver.assigned("VAKART").case_id,
+        check_document=True,
+        accepts=False,
+        reason="Utgår",
+    )
+    assert not driver.request(decline, CASEWORKER).awaits_document

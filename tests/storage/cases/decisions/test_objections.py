@@ -7,11 +7,13 @@ from typing import Any
 
 import pytest
 
+from services.cases.contract.operations.completion import ReturnDocumentation
 from services.cases.contract.operations.decisions import (
     AnswerStatement,
     DecideCase,
     ProposeDecision,
 )
+from services.cases.contract.operations.deficiencies import PrepareFromChecklist, RequestInformation
 from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.operations.opinions import (
@@ -154,3 +156,17 @@ def test_automatic_acceptance_skips_an_answered_opinion_and_says_why(driver: Dri
     case = scan(driver, case)
     assert (case.status, case.acceptance_blocked_by) == ("received", ["opinion_answered"])
     assert driver.look(case, FIRM).acceptance_blocked_by == []
+
+
+def test_staff_are_not_asked_to_confirm_or_correct_a_step_that_is_not_open(driver: Driver) -> None:
+    case = driver.decided(outcome="approved")
+    write(driver, case)
+    on = {"case_id": case.case_id}
+    for move in (
+        propose(**on, confirmed_objections=[]),
+        ReturnDocumentation(**on),
+        AnswerStatement(**on, text="Greit", confirmed_objections=[]),
+        RequestInformation(**on, missing=[{"text": "Kart"}], due_on=clock.today()),
+        PrepareFromChecklist(**on, point_ids=["unknown"]),
+    ):
+        assert driver.refused(move, CASEWORKER).code == "ActionNotOpen", move

@@ -19,6 +19,7 @@ from services.chassis.db.transaction import begin
 from tests.storage.cases.case_rules.test_acceptance import scan, submit_scanned, switch
 from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.meter_forms import day, swap
+from tests.storage.cases.ordering import MONDAY
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
 
 
@@ -62,6 +63,9 @@ def test_finished_swap_closes_with_its_photos_as_documentation(driver: Driver) -
         True,
         True,
     )
+    assert [each["document_ids"] for each in driver.published("item_delivered")] == [
+        photo.document_ids
+    ]
 
 
 def test_old_meter_is_due_two_weeks_after_a_late_acceptance(driver: Driver) -> None:
@@ -110,6 +114,7 @@ def test_date_that_was_ahead_when_sent_is_a_plan(driver: Driver) -> None:
     sent = driver.submitted("VMAL", **swap(fitted_on=day(2)))
     driver.later(days=5)
     assert accept(driver, sent).status == "approved"
+    assert not sent.closes_on_acceptance
 
 
 def test_draft_on_an_earlier_version_is_sent_and_accepted_on_its_own_terms(driver: Driver) -> None:
@@ -145,9 +150,22 @@ def test_case_reopens_when_inspection_rejects_its_last_photo(driver: Driver) -> 
     assert (case.status, case.waiting_on) == ("documentation_returned", "firm")
     assert [each.item for each in case.checklist.owed] == ["meter_photo"]
     assert len(driver.published("documentation_returned")) == 1
+    assert [each["reason"] for each in driver.noted(case, "reject_document")] == ["encrypted"] * 2
 
 
 def test_later_rescan_does_not_reopen_the_case(driver: Driver) -> None:
     case = accept(driver, scan(driver, driver.submitted("VMAL", **swap(photos=["ny.jpg"]))))
     driver.rejected(case, case.values["photos"][0])
     assert driver.look(case).status == "closed"
+
+
+def test_a_swap_on_the_day_of_the_notice_is_done(driver: Driver) -> None:
+    driver.at(MONDAY)
+    sent = driver.submitted("VMAL", **swap(fitted_on="2026-09-07"))
+    assert (
+        driver.request(
+            AcceptNotice(case_id=sent.case_id, check_meters=True, check_dispensation=True),
+            CASEWORKER,
+        ).status
+        == "closed"
+    )

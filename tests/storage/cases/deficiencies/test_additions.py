@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from services.cases.contract.operations.deficiencies import (
+    PrepareFromChecklist,
     PrepareLetter,
     RequestInformation,
     SendLetter,
@@ -15,6 +16,7 @@ from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.chassis import clock
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import CASEWORKER, FIRM
+from tests.storage.cases.updates.test_documents_put_in import shielded
 
 MAP, SECTION = MissingItem(text="Kart"), MissingItem(text="Snitt", target="sketch")
 
@@ -91,3 +93,33 @@ def test_a_preview_adds_nothing(driver: Driver) -> None:
     assert driver.request(preview, CASEWORKER).added_items == [2]
     assert len(driver.look(case).deficiencies[0].items) == 1
     assert driver.published("letter_extended") == []
+
+
+def test_a_shielded_file_cannot_be_enclosed(driver: Driver) -> None:
+    case = driver.asked()
+    file = driver.uploaded(case)
+    driver.consume(shielded(case, file))
+    assert driver.error_codes(
+        AddToLetter(case_id=case.case_id, document_ids=[file]), CASEWORKER
+    ) == ["unknown_target"]
+
+
+def test_a_reissued_letter_does_not_list_a_rejected_enclosure(driver: Driver) -> None:
+    case = driver.asked()
+    file = driver.uploaded(case)
+    driver.request(AddToLetter(case_id=case.case_id, document_ids=[file]), CASEWORKER)
+    driver.rejected(case, file)
+    driver.request(AddToLetter(case_id=case.case_id, missing=[SECTION]), CASEWORKER)
+    assert [each["enclosures"] for each in driver.published("letter_extended")] == [
+        ["kart.pdf"],
+        [],
+    ]
+
+
+def test_the_checklist_fills_a_letter_up_to_30_items(driver: Driver) -> None:
+    on = {"case_id": driver.assigned().case_id}
+    driver.request(PrepareLetter(**on, missing=[MAP] * 29), CASEWORKER)
+    driver.request(PrepareFromChecklist(**on, point_ids=["item-sketch"]), CASEWORKER)
+    assert driver.error_codes(
+        PrepareFromChecklist(**on, point_ids=["item-property"]), CASEWORKER
+    ) == ["too_many_items"]

@@ -149,3 +149,8 @@ def test_an_addition_is_checked_like_a_new_letter(driver):
     assert driver.refused(past, CASEWORKER).code == "DateInThePast"
     item = MissingItem(code="correct_field", text="Rett dette", target="no_such_question")
     assert driver.refused(AddToLetter(**on, missing=[item]), CASEWORKER).code == "UnknownTarget"
+    last, far = (
+        past.model_copy(update={"due_on": day}) for day in (date(2026, 11, 30), date(2026, 12, 1))
+    )
+    assert driver.error_codes(far, CASEWORKER) == ["far_ahead"]
+    assert driver.request(last, CASEWORKER).due_at == end_of_day(date(2026, 11, 30))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from services.cases.contract.operations.deficiencies import (
     GetDeficiencyStatistics,
@@ -95,3 +95,13 @@ def test_training_utility_is_excluded_from_statistics(driver: Driver) -> None:
     counted = driver.request(GetDeficiencyStatistics(), OTHER_STAFF)
     assert (counted.training, counted.cases_received, counted.items) == (True, 0, [])
     assert _counted(driver) == []
+
+
+def test_the_period_is_a_year_by_default_and_ten_at_most(driver: Driver) -> None:
+    until = date(2026, 9, 7)
+    assert driver.request(GetDeficiencyStatistics(until=until), CASEWORKER).since == date(
+        2025, 9, 7
+    )
+    assert _counted(driver, since=date(2016, 9, 7), until=until) == []
+    too_long = GetDeficiencyStatistics(since=date(2016, 8, 7), until=until)
+    assert driver.error_codes(too_long, CASEWORKER) == ["bad_interval"]

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from services.cases.contract.operations.decisions import ProposeDecision
 from services.cases.contract.operations.deficiencies import (
     RequestInformation,
@@ -20,6 +22,7 @@ from services.chassis.norway import end_of_day
 from services.documents.contract.events import DocumentUploaded
 from services.identity.contract.events.firms import FirmApproved
 from services.identity.contract.types.firms import FirmEmails
+from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import BOTH, CASEWORKER, FIRM, READER, SYSTEM
 
@@ -224,3 +227,36 @@ def test_item_of_another_case_cannot_be_answered(driver: Driver) -> None:
         == "UnknownItem"
     )
     assert driver.look(other).deficiencies[0].items[0].state == "open"
+
+
+def test_a_rejected_file_that_answers_no_item_is_not_asked_for_again(driver: Driver) -> None:
+    case = driver.asked()
+    driver.rejected(case, driver.uploaded(case))
+    assert driver.look(case).deficiencies == case.deficiencies
+
+
+@pytest.mark.usefixtures("approved")
+def test_a_corrected_property_must_be_within_the_area_if_the_client_opts_in(driver: Driver) -> None:
+    item = MissingItem(code="correct_field", text="Feil eiendom", target="properties")
+    case = driver.request(
+        RequestInformation(case_id=driver.assigned().case_id, missing=[item]), CASEWORKER
+    )
+    reply = _answer(case, Answer(item_id=_first(case), value=[{**PROPERTY, "kommunenr": "5607"}]))
+    assert driver.error_codes(reply.model_copy(update={"within_area": True}), FIRM) == [
+        "outside_area"
+    ]
+    assert driver.request(reply, FIRM).status == "supplemented"
+
+
+def test_a_broken_rule_is_reported_only_at_the_answer_that_takes_part_in_it(driver: Driver) -> None:
+    values = {"responsible_name": "Nora Ny", "planned_end": "2026-11-30"}
+    missing = [MissingItem(code="correct_field", text="Rett dette", target=name) for name in values]
+    case = driver.assigned("SAN", planned_start="2026-12-01", planned_end="2026-12-02")
+    [letter] = driver.request(
+        RequestInformation(case_id=case.case_id, missing=missing), CASEWORKER
+    ).deficiencies
+    answers = [Answer(item_id=item.item_id, value=values[item.target]) for item in letter.items]
+    refusal = driver.refused(
+        SupplementCase(case_id=case.case_id, answers=answers, check_rules=True), FIRM
+    )
+    assert [error.field for error in refusal.errors] == ["answers.1.value"]

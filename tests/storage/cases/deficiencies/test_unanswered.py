@@ -71,6 +71,7 @@ def test_reminder_notice_closing_and_letter_in_that_order(driver: Driver) -> Non
     assert driver.run_task("remind_of_letters") == 1
     published = driver.published("letter_reminded")
     assert [each["when"] for each in published] == ["before", "overdue"]
+    assert not any(each["steps"] for each in published), "a firm's reminder is not a letter"
     closes_after = end_of_day(date(2026, 10, 13))
     assert datetime.fromisoformat(published[1]["closes_after"]) == closes_after
     driver.at(closes_after - timedelta(seconds=1))
@@ -265,6 +266,7 @@ def test_overdue_list_counts_open_items_of_the_pending_letter(driver: Driver) ->
     assert driver.run_task("remind_of_letters") == 1
     rows = driver.request(ListUnanswered(), CASEWORKER).items
     assert [(row.letter, row.open_items) for row in rows] == [(2, 1)]
+    assert not rows[0].closable, "the firm has two weeks from the warning"
 
 
 def test_notified_cases_do_not_starve_the_rest_of_the_batch(

@@ -73,10 +73,11 @@ def test_draft_taken_over_after_the_warning_does_not_expire(driver: Driver) -> N
 def test_task_that_has_not_run_for_months_still_warns_first(driver: Driver) -> None:
     case = _begun(driver, description="Lenge")
     driver.later(days=400)
-    for _ in range(3):
+    for days in (0, 0, 13):
+        driver.later(days=days)
         driver.run_task("expire_drafts")
     assert driver.look(case).status == "draft"
-    driver.later(days=14, minutes=1)
+    driver.later(days=1, minutes=1)
     driver.run_task("expire_drafts")
     assert driver.look(case).status == "withdrawn"
 

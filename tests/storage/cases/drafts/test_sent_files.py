@@ -16,6 +16,7 @@ from services.cases.contract.types.case import CaseView
 from services.documents.contract.events import DocumentAccepted, DocumentUploaded
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import COLLEAGUE, FIRM
+from tests.storage.cases.updates.test_documents_put_in import shielded
 
 
 def removed(driver: Driver) -> list[str]:
@@ -115,3 +116,13 @@ def test_file_added_directly_to_the_case_is_never_purged(driver: Driver) -> None
     )
     driver.later(days=22)
     assert (driver.run_task("remove_abandoned_files"), removed(driver)) == (0, [])
+
+
+def test_a_refusal_names_the_rejected_file_unless_it_is_shielded(driver: Driver) -> None:
+    case = driver.submitted()
+    file = driver.uploaded(case)
+    driver.rejected(case, file)
+    message = SendMessage(case_id=case.case_id, text="Se vedlegget", document_ids=[file])
+    assert driver.refused(message, FIRM).errors[0].facts["filename"] == "kart.pdf"
+    driver.consume(shielded(case, file))
+    assert driver.refused(message, FIRM).errors[0].facts == {}

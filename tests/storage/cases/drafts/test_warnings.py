@@ -16,9 +16,11 @@ from services.cases.model import Case
 from services.cases.model.case_indexes import METER_FIELDS
 from services.chassis.db.transaction import begin
 from tests.storage.cases.case_rules.test_acceptance import submit_scanned, switch
+from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.meter_forms import day, swap
 from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER, SYSTEM
+from tests.storage.cases.test_small_utility import configure
 
 
 def warnings(driver: Driver, draft: CaseView) -> list[AnswerWarning]:
@@ -126,3 +128,19 @@ def test_look_up_seeks_the_number_in_its_index(driver: Driver, field: str) -> No
         plan = "\n".join(session.connection().exec_driver_sql(f"EXPLAIN {sql}").scalars())
     assert f"ix_case_{field}" in plan
     assert any("Index Cond" in line and field in line for line in plan.splitlines()), plan
+
+
+def test_errors_are_reported_before_warnings(driver: Driver) -> None:
+    draft = driver.draft(planned_start=day(-1), description=None)
+    assert (
+        driver.refused(SubmitCase(case_id=draft.case_id, confirmed_warnings=[]), FIRM).code
+        == "FormIncomplete"
+    )
+
+
+def test_a_distant_route_is_not_questioned_if_a_property_has_no_position(driver: Driver) -> None:
+    configure(driver)
+    places = [{**PROPERTY, "lat": 60.39, "lon": 5.32}, {**PROPERTY, "bnr": 124}]
+    route = [[{"lat": 60.395, "lon": 5.31}, {"lat": 60.395, "lon": 5.33}]]
+    draft = driver.draft("SAN", properties=places, route=route)
+    assert "route" not in [each.field for each in warnings(driver, draft)]

@@ -6,12 +6,17 @@ from sqlalchemy import func, select
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.feed_errors import FeedCursorExpired
-from services.cases.contract.operations.completion import ApproveDocumentation
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    CheckItem,
+    DeliverItem,
+)
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import CreateCase, WithdrawCase
 from services.cases.contract.operations.feed import ReadFeed
 from services.cases.contract.operations.parties import AnswerInvitation, EndParty
+from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.feed import Change
 from services.cases.domain.changes import OMITTED, TYPE_OF
 from services.cases.model import Feed, FeedItem, PendingChange
@@ -205,3 +210,23 @@ def test_approved_documentation_is_in_the_feed_before_the_closing(driver: Driver
 def test_case_events_have_the_cadastral_numbers(driver: Driver) -> None:
     driver.submitted(properties=[{"kommunenr": "4601", "gnr": 164, "bnr": 123, "snr": 4}])
     assert driver.published("case_received")[-1]["cadastral_numbers"] == ["4601-164/123/0/4"]
+
+
+def test_a_purge_retains_the_newer_changes_of_the_same_feed(driver: Driver) -> None:
+    for _ in range(2):
+        driver.request(CreateCase(type="RORM"), FIRM)
+        driver.run_task("extend_feeds")
+        driver.later(days=20)
+    assert [driver.run_task("purge_feeds") for _ in range(2)] == [1, 0]
+    assert [each.sequence for each in read(driver, FIRM)] == [2]
+
+
+def test_a_firm_gets_a_returned_item_at_once_but_not_an_approved_one(
+    driver: Driver, approved: CaseView
+) -> None:
+    on = {"case_id": approved.case_id, "item": "trench_photos"}
+    driver.request(DeliverItem(**on, text="På papir"), FIRM)
+    cursor = end_of(driver, FIRM)
+    for is_approved, count in ((True, 0), (False, 1)):
+        driver.request(CheckItem(**on, approved=is_approved, reason="Vurdert"), CASEWORKER)
+        assert len(read(driver, FIRM, cursor)) == count

@@ -23,14 +23,23 @@ from services.cases.contract.operations.firm_requests import (
 )
 from services.cases.contract.operations.orders import CancelOrder
 from services.cases.contract.operations.queue import GetQueueCounts
-from services.cases.contract.operations.sent_letters import WithdrawLetter
+from services.cases.contract.operations.sent_letters import SetAnswerDate, WithdrawLetter
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import MissingItem
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day, start_of_day
 from tests.storage.cases.driver import Driver, reasons
-from tests.storage.cases.ordering import ordering
-from tests.storage.cases.people import CASEWORKER, FIRM, OTHER_STAFF, READER, STRANGER
+from tests.storage.cases.ordering import FRIDAY, ordering
+from tests.storage.cases.people import (
+    CASEWORKER,
+    COLLEAGUE,
+    ELSEWHERE,
+    FIRM,
+    OTHER_STAFF,
+    READER,
+    STRANGER,
+)
+from tests.storage.cases.test_own_data import taken_out
 
 DUE, WANTED = date(2026, 9, 21), date(2026, 11, 2)
 LAPSES, LATER_START = date(2029, 9, 7), date(2030, 5, 1)
@@ -80,6 +89,10 @@ def test_staff_see_the_request_and_grant_it_in_one_step(driver: Driver, case: Ca
     assert driver.request(GetQueueCounts(), CASEWORKER).time_requests == 0
     assert [each["settled"] for each in driver.published("time_request_settled")] == ["granted"]
     assert driver.refused(answer(request_id), CASEWORKER).code == "FirmRequestSettled"
+    assert driver.noted(case, "time_requested") == [
+        {"until": "2026-11-02", "reason": "Landmåleren er syk"}
+    ]
+    assert driver.noted(case, "time_granted") == [{"until": "2026-11-02", "reason": ""}]
 
 
 def test_refusal_needs_a_reason_and_is_final(driver: Driver, case: CaseView) -> None:
@@ -90,6 +103,8 @@ def test_refusal_needs_a_reason_and_is_final(driver: Driver, case: CaseView) -> 
     now = driver.look(case)
     assert (now.due_at, now.time_limit, now.requests[0].answer) == (end_of_day(DUE), None, "Haster")
     assert driver.refused(more_time(case), FIRM).code == "AlreadyRequested"
+    driver.request(SetAnswerDate(case_id=case.case_id, due_on=date(2026, 9, 28)), CASEWORKER)
+    assert driver.request(more_time(case), FIRM).state == "waiting", "it is another deadline"
 
 
 @pytest.mark.parametrize(
@@ -127,6 +142,7 @@ def test_unanswered_request_expires_on_the_requested_day(driver: Driver, case: C
 
 
 def test_request_does_not_carry_over_to_the_next_letter(driver: Driver, case: CaseView) -> None:
+    driver.asked("Et brev i en annen sak")
     request_id = request_time(driver, case)
     driver.request(WithdrawLetter(case_id=case.case_id, reason="Trengs ikke"), CASEWORKER)
     driver.later(minutes=1)
@@ -172,6 +188,7 @@ def test_an_order_does_not_end_a_request(driver: Driver, approved: CaseView) -> 
 @pytest.mark.parametrize(("is_cancelled", "status"), [(False, "approved"), (True, "lapsed")])
 def test_an_order_stops_the_lapse_unless_it_is_cancelled(driver, approved, is_cancelled, status):
     order = driver.request(ordering(approved), FIRM)
+    driver.request(ordering(driver.decided(outcome="approved"), FRIDAY), FIRM)
     if is_cancelled:
         driver.request(CancelOrder(order_id=order.order_id), FIRM)
     go_to(driver, date(2029, 8, 25))
@@ -196,3 +213,42 @@ def test_others_cannot_see_or_settle_the_request(driver: Driver, case: CaseView)
     assert driver.refused(answer(request_id), OTHER_STAFF).code == "FirmRequestNotFound"
     assert driver.request(ListFirmRequests(), STRANGER).items == []
     assert driver.request(ListTimeRequests(), OTHER_STAFF).items == []
+    assert driver.request(ListFirmRequests(), ELSEWHERE).items == []
+    assert driver.request(GetQueueCounts(), OTHER_STAFF).time_requests == 0
+
+
+def test_twelve_more_weeks_can_be_requested_until_their_last_day(
+    driver: Driver, case: CaseView
+) -> None:
+    last_day = date(2026, 12, 14)
+    go_to(driver, last_day)
+    assert driver.look(case).time_limit.latest == last_day
+    assert driver.request(more_time(case, last_day), FIRM).state == "waiting"
+
+
+def test_a_request_is_obsolete_once_staff_set_the_requested_day(
+    driver: Driver, case: CaseView
+) -> None:
+    request_time(driver, case)
+    driver.request(SetAnswerDate(case_id=case.case_id, due_on=WANTED), CASEWORKER)
+    assert driver.look(case).requests[0].state == "obsolete"
+
+
+def test_a_request_stops_no_reminder_on_another_case(driver: Driver, case: CaseView) -> None:
+    other = driver.asked(due_on=DUE)
+    request_time(driver, case)
+    go_to(driver, date(2026, 9, 22))
+    assert [each["case_id"] for each in driver.published("letter_reminded")] == [other.case_id]
+
+
+def test_a_settled_request_is_listed_for_30_days(driver: Driver, case: CaseView) -> None:
+    driver.request(answer(request_time(driver, case)), CASEWORKER)
+    for days, count in ((29, 1), (2, 0)):
+        driver.later(days=days)
+        assert len(driver.request(ListFirmRequests(), FIRM).items) == count
+
+
+def test_a_request_is_in_its_authors_export_only(driver: Driver, case: CaseView) -> None:
+    request_time(driver, case)
+    assert "Landmåleren er syk" in str(taken_out(driver, FIRM))
+    assert taken_out(driver, COLLEAGUE) == taken_out(driver, ELSEWHERE) == []

@@ -7,16 +7,19 @@ import pytest
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.firm_requests import (
     AnswerTakeover,
+    AnswerTimeRequest,
     ListFirmRequests,
+    ListTimeRequests,
     RequestTakeover,
     WithdrawFirmRequest,
 )
 from services.cases.contract.operations.privacy import ListActivity
+from services.cases.contract.operations.queue import GetQueueCounts
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.types.case import CaseView
 from services.cases.firm_requests.rules import MAX_ATTEMPTS
-from tests.storage.cases.driver import Driver
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.parties.test_parties import PRO, PRO_READER, THIRD, know
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, READER
 
@@ -80,8 +83,10 @@ def test_wrong_guesses_look_alike_and_are_limited(driver: Driver, case: CaseView
     first, *others = (driver.refused(each, PRO) for each in guesses)
     assert first.code == "NoMatchingCase"
     assert all(each.on_the_wire() == first.on_the_wire() for each in others)
+    driver.later(hours=23)
+    driver.run_task("expire_requests")
     assert driver.refused(takeover(case.number), PRO).code == "TooManyTakeovers"
-    driver.later(hours=25)
+    driver.later(hours=2)
     assert driver.request(takeover(case.number), PRO).state == "waiting"
 
 
@@ -91,6 +96,9 @@ def test_declined_request_cannot_be_repeated_at_once(driver: Driver, case: CaseV
     assert driver.request(ListFirmRequests(), PRO).items[0].answer == "Nei"
     assert driver.refused(takeover(case.number), PRO).code == "AlreadyRequested"
     assert driver.refused(consent(request_id), FIRM).code == "FirmRequestSettled"
+    assert driver.noted(case, "takeover_refused") == [{"firm": "Sluk AS"}]
+    driver.later(days=15)
+    assert driver.request(takeover(case.number), PRO).state == "waiting"
 
 
 def test_request_can_be_withdrawn_and_expires(driver: Driver, case: CaseView) -> None:
@@ -132,3 +140,20 @@ def test_a_request_is_withdrawn_once_and_not_by_a_reader(driver, case):
     assert driver.refused(withdraw, reader).code == "RoleMissing"
     assert driver.request(withdraw, PRO).state == "withdrawn"
     assert driver.refused(withdraw, PRO).code == "FirmRequestSettled"
+
+
+def test_two_firms_can_ask_for_the_same_case(driver: Driver, case: CaseView) -> None:
+    send_takeover(driver, case)
+    know(driver, "tredje", "314159209", name="Tredje AS")
+    third = THIRD.model_copy(update={"firm_orgnr": "314159209"})
+    assert driver.request(takeover(case.number), third).state == "waiting"
+
+
+def test_a_takeover_is_not_treated_as_a_request_for_more_time(driver: Driver) -> None:
+    know(driver)
+    case = driver.asked()
+    grant = AnswerTimeRequest(firm_request_id=send_takeover(driver, case), grant=True)
+    assert driver.refused(grant, CASEWORKER).code == "FirmRequestNotFound"
+    assert driver.request(ListTimeRequests(), CASEWORKER).items == []
+    assert driver.request(GetQueueCounts(), CASEWORKER).time_requests == 0
+    assert reasons(driver.look(case, CASEWORKER))["close_unanswered"] == "closing_not_announced"

@@ -9,6 +9,7 @@ from sqlalchemy.exc import DBAPIError
 from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
 from services.cases.model import Base, CaseHistory, DisposedCase
@@ -68,3 +69,21 @@ def test_the_database_deletes_no_history_of_a_running_case(driver: Driver) -> No
         work.session.add(DisposedCase(id=case.case_id, utility="x", number="x", at=work.now))
     with pytest.raises(DBAPIError, match="disposed case"), begin(SYSTEM) as work:
         work.session.execute(delete(CaseHistory).where(CaseHistory.case_id == case.case_id))
+
+
+def test_a_case_is_retained_until_its_own_follow_up_has_ended(driver: Driver) -> None:
+    case, other = driver.submitted(), driver.submitted()
+    own, _ = (driver.submitted("DISP", followed_case=each.number) for each in (case, other))
+    for ended, disposed in ((case, []), (own, [case.number])):
+        driver.request(WithdrawCase(case_id=ended.case_id), FIRM)
+        driver.consume(order(case))
+        assert [each["number"] for each in driver.published("case_disposed")] == disposed
+
+
+def test_records_that_the_archive_lacks_are_published_instead(driver: Driver) -> None:
+    case = driver.request(AcceptNotice(case_id=driver.assigned().case_id), CASEWORKER)
+    driver.request(CloseCase(case_id=case.case_id, reason="Utgår", sure=True), CASEWORKER)
+    driver.consume(order(case).model_copy(update={"sources": ["application"]}))
+    [restated] = driver.published("journal_restated")
+    assert [each["subject"] for each in restated["records"]] == ["close"]
+    assert driver.published("case_disposed") == []

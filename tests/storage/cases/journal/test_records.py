@@ -2,20 +2,27 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Any
 
 from sqlalchemy import select
 
+from services.cases.case.locked import LockedCase
 from services.cases.case.records import RECORDED_ACTIONS
 from services.cases.contract.operations.appeals import AppealDecision, RejectAppeal
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.duties import AnswerDuty
+from services.cases.contract.operations.endings import AcceptNotice
+from services.cases.contract.operations.sent_letters import SetAnswerDate
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer
 from services.cases.model import CaseHistory, JournalBacklog, PreviousFirm
 from services.chassis.db.transaction import begin
 from tests.storage.cases.driver import Driver
+from tests.storage.cases.meter_forms import swap
+from tests.storage.cases.ordering import MONDAY
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
 
 
@@ -111,3 +118,45 @@ def test_the_audit_log_does_not_repeat_the_text(driver: Driver) -> None:
     driver.request(SendMessage(case_id=driver.submitted().case_id, text="Naboen er syk"), FIRM)
     [entry] = driver.recorded("message_sent.v1")
     assert "Naboen" not in str(entry)
+
+
+def test_a_second_appeals_texts_are_not_attributed_to_the_first(driver: Driver) -> None:
+    case = driver.decided()
+    for text in ("Første", "Andre"):
+        driver.request(AppealDecision(case_id=case.case_id, text=text), FIRM)
+        driver.request(RejectAppeal(case_id=case.case_id, reason=f"{text} avvises"), APPROVER)
+    assert [each["text"] for each in restated(driver, case)[1:]] == [
+        "",
+        "",
+        "Andre",
+        "Andre avvises",
+    ]
+
+
+def test_a_notice_of_finished_work_is_restated_without_a_completion_report(driver: Driver) -> None:
+    case = driver.request(
+        AcceptNotice(case_id=driver.submitted("VMAL", **swap()).case_id), CASEWORKER
+    )
+    driver.request(
+        AnswerDuty(case_id=case.case_id, duty_id=case.duties[0].duty_id, text="Levert"), FIRM
+    )
+    texts = {each["subject"]: each["text"] for each in restated(driver, case)}
+    assert "deliver_completion" not in texts
+    assert texts["answer_duty"] == "Levert"
+
+
+def test_a_locked_case_is_restated_later(driver: Driver) -> None:
+    case = driver.submitted()
+    with begin(SYSTEM) as work:
+        work.session.add(JournalBacklog(case_id=case.case_id))
+    with begin(CASEWORKER) as work:
+        LockedCase.load(work, case.case_id)
+        assert driver.run_task("restate_journals") == 0
+    assert driver.run_task("restate_journals") == 1
+
+
+def test_a_new_deadline_is_recorded_as_its_last_day(driver: Driver) -> None:
+    driver.at(MONDAY)
+    case = driver.asked()
+    driver.request(SetAnswerDate(case_id=case.case_id, due_on=date(2026, 11, 2)), CASEWORKER)
+    assert dict(restated(driver, case)[-1]["facts"])["until"]["nb"] == "2. november 2026"

@@ -6,6 +6,7 @@ from services.cases.contract.operations.context import ListColleagues
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from tests.storage.cases.colleagues import hire
 from tests.storage.cases.driver import Driver
+from tests.storage.cases.parties.test_transfers import person
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, TRAINING
 
 
@@ -13,6 +14,7 @@ def test_note_notifies_each_mentioned_colleague_once(driver: Driver) -> None:
     siri = hire(driver, "Siri Sak")
     hire(driver, "Geir Berg", "approver")
     hire(driver, "Eva Tekst", "editor")
+    driver.consume(person("ada", "Ada Sluttet", 1, active=False))
     hire(driver, "Olav Nabo", utility=TRAINING)
     case = driver.assigned().case_id
     assert [each.name for each in driver.request(ListColleagues(), siri).items] == ["Geir Berg"]

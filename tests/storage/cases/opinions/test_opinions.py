@@ -37,6 +37,7 @@ from tests.storage.cases.people import (
     SYSTEM,
     TRAINING,
 )
+from tests.storage.cases.test_own_data import taken_out
 
 TODAY, DUE = date(2026, 3, 2), date(2026, 3, 6)
 SONDRE = CASEWORKER.model_copy(
@@ -81,6 +82,8 @@ def test_unit_is_asked_and_its_answer_reaches_the_asker_and_the_caseworker(
     for waiter in (APPROVER, CASEWORKER):
         lists = driver.request(ListWaitingOpinions(), waiter)
         assert (len(lists.asked), lists.to_answer) == (1, [])
+        assert not lists.asked[0].may_answer
+    assert driver.request(ListWaitingOpinions(), OTHER_STAFF).asked == []
     assert driver.refused(answer(case, opinion_id), CASEWORKER).code == "NotInUnit"
 
     driver.request(answer(case, opinion_id), SONDRE)
@@ -92,6 +95,10 @@ def test_unit_is_asked_and_its_answer_reaches_the_asker_and_the_caseworker(
     assert driver.refused(answer(case, opinion_id), SONDRE).code == "OpinionNotOpen"
     assert "Ja, nok av det." in driver.request(ExportMine(), SONDRE).model_dump_json()
     assert "kapasitet" not in str(driver.recorded("opinion_requested.v1"))
+    [recorded] = driver.published("opinion_recorded")
+    assert "Ja, nok av det." in str(recorded["steps"])
+    for other in (ADMINISTRATOR, SONDRE.model_copy(update={"utility": TRAINING})):
+        assert "opinion" not in [each.what for each in taken_out(driver, other)]
 
 
 def test_nothing_that_the_firm_reads_changes(driver: Driver, unit: UnitView) -> None:
@@ -186,6 +193,9 @@ def test_units_are_validated_and_belong_to_one_utility(driver: Driver, unit: Uni
     assert {driver.refused(each, CASEWORKER).code for each in (twin, delete)} == {"RoleMissing"}
     assert driver.refused(delete, elsewhere).code == "UnitNotFound"
     assert driver.request(ListUnits(), elsewhere).items == []
+    assert driver.error_codes(AddUnit(name="Nett", member_ids=["sondre"]), elsewhere) == [
+        "member_unknown"
+    ]
 
 
 def test_erased_person_is_removed_from_their_units(driver: Driver, unit: UnitView) -> None:

@@ -67,3 +67,10 @@ def test_former_firm_sees_the_cases_location_but_no_nearby_cases(driver: Driver)
     driver.request(transfer(case), CASEWORKER)
     shown = driver.request(GetCaseMap(case_id=case.case_id), FIRM).features
     assert [each.properties.kind for each in shown] == ["property"]
+
+
+def test_a_route_is_shown_as_a_line(driver: Driver) -> None:
+    route = [[{"lat": 60.39, "lon": 5.31}, {"lat": 60.39, "lon": 5.311}]]
+    case = driver.draft("SAN", properties=[place()], route=route)
+    features = driver.request(GetCaseMap(case_id=case.case_id), FIRM).features
+    assert [each.geometry.type for each in features] == ["Point", "LineString"]

@@ -77,3 +77,8 @@ def test_submitted_types_come_first_if_the_profession_may_use_them(driver: Drive
     assert usual(driver, PLUMBER) == ["FORH", "RORM", "VMAL"]
     assert "RORM" not in usual(driver, CONSULTANT)
     assert usual(driver, STRANGER) == ["VMAL", "RORM", "SAN"]
+
+
+def test_an_appeal_is_never_a_usual_type(driver: Driver) -> None:
+    driver.submitted("KLAGE", followed_case=driver.decided().number)
+    assert usual(driver, PLUMBER) == ["RORM", "VMAL", "SAN"]

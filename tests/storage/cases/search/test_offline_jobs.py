@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.contract.operations.completion import CheckItem
 from services.cases.contract.operations.drafts import SaveForm, WithdrawCase
 from services.cases.contract.operations.endings import ReportStart
 from services.cases.contract.operations.files import AttachFile
@@ -10,7 +11,7 @@ from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
 from services.chassis.messages import Actor
 from tests.storage.cases.driver import Driver
-from tests.storage.cases.people import COLLEAGUE, FIRM, READER, STRANGER
+from tests.storage.cases.people import CASEWORKER, COLLEAGUE, FIRM, READER, STRANGER
 
 
 def targets(driver: Driver, actor: Actor = FIRM) -> dict[str, list[tuple[str, str]]]:
@@ -82,3 +83,15 @@ def test_file_is_attached_only_to_an_attachment_field_of_an_own_draft(driver: Dr
     assert refusal(draft, "photos", STRANGER) == "CaseNotFound"
     assert refusal(draft, "photos", READER) == "RoleMissing"
     assert refusal(sent, "photos") == "ActionNotOpen"
+    as_choice = AttachFile(case_id=draft.case_id, field="pipe_services", document_id="water")
+    assert driver.error_codes(as_choice, FIRM) == ["unknown_field"]
+
+
+def test_photos_go_into_a_message_once_the_item_is_approved(
+    driver: Driver, approved: CaseView
+) -> None:
+    check = CheckItem(
+        case_id=approved.case_id, item="trench_photos", approved=True, reason="Sett på stedet"
+    )
+    driver.request(check, CASEWORKER)
+    assert targets(driver) == {approved.case_id: [("message", "")]}

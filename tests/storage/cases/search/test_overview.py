@@ -134,3 +134,19 @@ def test_saved_views_are_limited(driver: Driver) -> None:
         driver.request(SaveView(name=f"Utvalg {number}", filters=CaseFilters()), FIRM)
     refusal = driver.refused(SaveView(name="Ett til", filters=CaseFilters()), FIRM)
     assert (refusal.code, refusal.facts) == ("TooManyViews", {"most": saved_views.MAX_VIEWS})
+
+
+def test_a_change_is_unread_for_30_days_unless_that_user_has_opened_that_case_since(
+    driver: Driver,
+) -> None:
+    case, other = driver.submitted(), driver.assigned()
+    driver.request(MarkCaseSeen(case_id=case.case_id), FIRM)
+    driver.request(AssignCase(case_id=case.case_id), CASEWORKER)
+    driver.request(MarkCaseSeen(case_id=case.case_id), COLLEAGUE)
+    driver.request(MarkCaseSeen(case_id=other.case_id), FIRM)
+    assert [row.case_id for row in driver.request(ListCases(), FIRM).items if row.news] == [
+        case.case_id
+    ]
+    for days, unread in ((29, 1), (2, 0)):
+        driver.later(days=days)
+        assert driver.request(GetOverview(), FIRM).unread == unread

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any, get_args
 
 import pytest
 
 from services.cases.contract.operations.completion import DeliverItem, ListUncheckedDocumentation
 from services.cases.contract.operations.decisions import DeclineProposal, ProposeDecision
-from services.cases.contract.operations.deficiencies import ListUnanswered
+from services.cases.contract.operations.deficiencies import (
+    ListUnanswered,
+    RequestInformation,
+    SupplementCase,
+)
 from services.cases.contract.operations.dialogue import SendMessage
-from services.cases.contract.operations.endings import AcceptNotice
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.queue import (
     ChooseQueueColumns,
@@ -19,11 +24,13 @@ from services.cases.contract.operations.queue import (
 )
 from services.cases.contract.operations.reading import GetTimeline, ListCases
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.deficiencies import Answer
 from services.cases.contract.types.overview import Sort
 from services.cases.contract.types.queue import DEFAULT_COLUMNS, QueueCounts
 from services.cases.model import KnownFirm
 from services.cases.store import search
 from services.cases.updates.store.erasure import erase_person
+from services.chassis import clock
 from services.chassis.db import cursors
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
@@ -39,8 +46,10 @@ from tests.storage.cases.people import (
     OTHER_STAFF,
     STRANGER,
     SYSTEM,
+    TRAINING,
 )
 from tests.storage.cases.statements import counted
+from tests.storage.cases.test_own_data import taken_out
 
 TABS: dict[str, dict[str, Any]] = {
     "my_turn": {"my_turn": True},
@@ -196,6 +205,7 @@ def test_columns_are_personal_and_erased_with_the_person(driver: Driver) -> None
     )
     for other in (APPROVER, OTHER_STAFF):
         assert driver.request(GetQueueOptions(), other).columns == [*DEFAULT_COLUMNS]
+        assert taken_out(driver, other) == []
     with begin(SYSTEM) as work:
         erase_person(work.session, CASEWORKER.user_id)
     assert driver.request(GetQueueOptions(), CASEWORKER).columns == [*DEFAULT_COLUMNS]
@@ -211,3 +221,46 @@ def test_accepting_an_unassigned_notice_assigns_it_to_the_caseworker(driver: Dri
     by_approver = driver.request(AcceptNotice(case_id=driver.submitted("VMAL").case_id), APPROVER)
     assert (by_approver.status, by_approver.caseworker) == ("approved", None)
     assert len(driver.published("case_assigned")) == 1
+
+
+def test_a_letter_counts_as_unanswered_only_while_it_is_the_pending_one(driver: Driver) -> None:
+    case = driver.asked()
+    on = {"case_id": case.case_id}
+    driver.later(weeks=5)
+    answer = Answer(item_id=case.deficiencies[0].items[0].item_id, text="Her")
+    driver.request(SupplementCase(**on, answers=[answer]), FIRM)
+    assert driver.request(GetQueueCounts(), CASEWORKER).unanswered_letters == 0
+    driver.request(RequestInformation(**on, missing=[{"text": "Snitt"}]), CASEWORKER)
+    assert driver.request(GetQueueCounts(), CASEWORKER).unanswered_letters == 0
+
+
+def test_a_returned_proposal_is_its_authors_turn_again(driver: Driver) -> None:
+    driver.request(
+        DeclineProposal(case_id=_proposed(driver, BOTH).case_id, reason="Begrunn bedre"), APPROVER
+    )
+    assert driver.request(GetQueueCounts(), BOTH).my_turn == 1
+
+
+def test_cases_at_another_utility_do_not_count_as_my_turn(driver: Driver) -> None:
+    _proposed(driver, BOTH)
+    case = driver.request(AssignCase(case_id=driver.submitted("UTSL").case_id), BOTH)
+    due_on = clock.today() + timedelta(weeks=8)  # after the six weeks to a deemed grant
+    driver.request(
+        RequestInformation(case_id=case.case_id, missing=[{"text": "Kart"}], due_on=due_on), BOTH
+    )
+    assert driver.request(GetQueueCounts(), BOTH).my_turn == 1
+    assert (
+        driver.request(GetQueueCounts(), BOTH.model_copy(update={"utility": TRAINING}))
+        == QueueCounts()
+    )
+
+
+def test_documentation_counts_as_unchecked_from_delivery_until_the_case_ends(
+    driver: Driver, approved: CaseView
+) -> None:
+    on = {"case_id": approved.case_id}
+    driver.decided(outcome="approved")
+    driver.request(DeliverItem(**on, item="trench_photos", text="På papir"), FIRM)
+    assert driver.request(GetQueueCounts(), CASEWORKER).unchecked_documentation == 1
+    driver.request(CloseCase(**on, sure=True), CASEWORKER)
+    assert driver.request(GetQueueCounts(), CASEWORKER).unchecked_documentation == 0

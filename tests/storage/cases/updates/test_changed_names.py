@@ -9,9 +9,11 @@ import pytest
 from sqlalchemy import text
 
 from services.cases.case.locked import LockedCase
+from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import CreateCase, SubmitCase, WithdrawCase
 from services.cases.contract.operations.endings import ReopenCase
 from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.parties import ListInvitations
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.types.case import CaseView
 from services.cases.updates import batches
@@ -22,7 +24,7 @@ from services.identity.contract.events.firms import FirmChanged, FirmMerged
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.types.firms import FirmEmails
 from tests.storage.cases.driver import Driver
-from tests.storage.cases.parties.test_parties import know
+from tests.storage.cases.parties.test_parties import invited, know
 from tests.storage.cases.parties.test_transfers import transfer
 from tests.storage.cases.people import APPROVER, BERGEN, BOTH, CASEWORKER, FIRM, STRANGER, SYSTEM
 
@@ -293,3 +295,18 @@ def test_a_new_name_touches_no_case_of_another_firm(driver: Driver) -> None:
     own = driver.submitted()
     driver.consume(renamed("Kran Nord AS", 2))
     assert found(driver, "Kran Nord", CASEWORKER) == {own.case_id}
+
+
+def test_a_question_on_an_ended_case_unassigns_a_caseworker_who_left(driver: Driver) -> None:
+    case = driver.decided()
+    driver.consume(person("signe", "Signe Saker", 2, active=False))
+    driver.request(SendMessage(case_id=case.case_id, kind="question", text="Hvorfor?"), FIRM)
+    assert driver.noted(case, "unassign", APPROVER) == [{"caseworker": "Signe Saker"}]
+
+
+def test_a_merger_finishes_although_other_firms_are_parties(driver: Driver) -> None:
+    know(driver)
+    invited(driver, driver.submitted())
+    driver.consume(merged().model_copy(update={"into": "tredje", "into_orgnr": "314159209"}))
+    finish(driver)
+    assert len(driver.request(ListInvitations(), STRANGER).items) == 1

@@ -18,6 +18,7 @@ from services.documents.contract.events import (
     ShieldingLifted,
 )
 from tests.storage.cases.driver import Driver
+from tests.storage.cases.feed.test_feed import end_of, read
 from tests.storage.cases.people import CASEWORKER, FIRM
 
 FILE = {"filename": "kvikksølvfunnet.pdf", "kind": "ANNET"}
@@ -88,6 +89,7 @@ def test_shielded_document_is_absent_from_the_firms_timeline(driver: Driver) -> 
     assert "kvikksølv" not in str(driver.request(GetTimeline(case_id=case.case_id), FIRM))
     driver.consume(lifted(case, "brev"))
     assert put_in(driver, case, FIRM) == ["brev"]
+    assert len(driver.published("shielding_changed")) == 3
 
 
 def test_without_the_filter_the_timeline_would_expose_the_title(
@@ -125,3 +127,13 @@ def test_unopened_decision_is_published_with_the_cases_firm(driver: Driver) -> N
     )
     [reminded] = driver.published("decision_reminded")
     assert (reminded["number"], reminded["firm"]["firm_id"]) == (case.number, FIRM.firm_id)
+
+
+def test_a_shielded_document_is_absent_from_the_firms_feed(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.consume(shielded(case, "brev"))
+    cursor = end_of(driver, FIRM)
+    driver.consume(letter(case))
+    assert read(driver, FIRM, cursor) == []
+    driver.consume(published(case))
+    assert len(read(driver, FIRM, cursor)) == 1

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
+
 from sqlalchemy import select, text, update
 
 from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
@@ -17,8 +19,9 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Envelope
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
-from tests.storage.cases.driver import Driver
+from tests.storage.cases.driver import OPERATIONS, Driver
 from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM
+from tests.support.waiting import until
 
 
 def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(driver: Driver) -> None:
@@ -46,6 +49,7 @@ def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(driver: Dri
     kept = driver.look(case, CASEWORKER).caseworker
     assert kept is not None
     assert kept.name == "Ivar Innlegg"
+    assert [each["kind"] for each in driver.published("reference_data_changed")] == ["staff"] * 2
 
 
 def test_erased_person_leaves_no_trace_outside_submitted_cases(driver: Driver) -> None:
@@ -131,3 +135,26 @@ def places_of(word: str) -> set[str]:
             for table in tables.all()
             if work.session.scalar(text(holds.format(table)), {"word": word})
         }
+
+
+def test_erasure_changes_no_answer_in_a_sent_case_or_a_colleagues_draft(driver: Driver) -> None:
+    sent = driver.submitted(responsible_name=FIRM.name)
+    colleagues = driver.draft(actor=COLLEAGUE, responsible_name=COLLEAGUE.name)
+    driver.consume(PersonErased(person_id=FIRM.user_id, revision=9))
+    for case in (sent, colleagues):
+        assert driver.look(case, COLLEAGUE).values == case.values
+
+
+def test_erasure_retains_an_answer_that_is_saved_at_the_same_time(driver: Driver) -> None:
+    draft = driver.request(CreateCase(type="RORM"), FIRM)
+    save = SaveForm(case_id=draft.case_id, version=draft.version, values={"description": "Ny kum"})
+    blocked = text(
+        "SELECT count(*) FROM pg_locks WHERE NOT granted"
+        " AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
+    )
+    with ThreadPoolExecutor(1) as pool, begin(COLLEAGUE) as work:
+        OPERATIONS["save_form"](save, work)
+        erasing = pool.submit(driver.consume, PersonErased(person_id=FIRM.user_id, revision=9))
+        until(lambda: work.session.scalar(blocked))
+    erasing.result()
+    assert driver.look(draft, COLLEAGUE).values == {"description": "Ny kum"}

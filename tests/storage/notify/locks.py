@@ -3,22 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import partial
 from typing import Any, TypeVar
 
-from sqlalchemy import ColumnElement, select, text
+from sqlalchemy import ColumnElement, select
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Request
 from tests.storage.notify.driver import OPERATIONS, SYSTEM
-from tests.support.waiting import until
+from tests.storage.races import outcome_during
 
 Result = TypeVar("Result")
-BLOCKED = text(
-    "SELECT count(*) FROM pg_locks WHERE NOT granted"
-    " AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
-)
 
 
 @contextmanager
@@ -31,8 +27,4 @@ def locked(model: type, *which: ColumnElement[bool]) -> Iterator[None]:
 
 def during(request: Request[Any], action: Callable[[], Result]) -> Result:
     """Run `action` while an anonymous request is uncommitted; commit once it waits or ends."""
-    with ThreadPoolExecutor(1) as pool, begin(Actor()) as work:
-        OPERATIONS[request.operation()].run(request, work)
-        running = pool.submit(action)
-        until(lambda: running.done() or work.session.connection().scalar(BLOCKED))
-    return running.result()
+    return outcome_during(partial(OPERATIONS[request.operation()].run, request), Actor(), action)

@@ -34,7 +34,7 @@ from tests.storage.cases.people import (
     READER,
     TRAINING,
 )
-from tests.storage.identity.accounts.test_concurrent_revocation import outcome_during
+from tests.storage.races import outcome_during
 from tests.support.waiting import until
 
 ROOT = Path(__file__).parents[4]

@@ -40,7 +40,7 @@ from tests.storage.cases.people import (
     OTHER_STAFF,
     TRAINING,
 )
-from tests.storage.identity.accounts.test_concurrent_revocation import outcome_during
+from tests.storage.races import outcome_during
 
 STARTS = datetime(2023, 2, 24, tzinfo=OSLO)
 ENDS = datetime(2023, 3, 13, tzinfo=OSLO)

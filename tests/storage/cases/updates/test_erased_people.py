@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 from sqlalchemy import select, text, update
 
@@ -21,7 +21,7 @@ from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
 from tests.storage.cases.driver import OPERATIONS, Driver
 from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM
-from tests.support.waiting import until
+from tests.storage.races import outcome_during
 
 
 def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(driver: Driver) -> None:
@@ -148,13 +148,6 @@ def test_erasure_changes_no_answer_in_a_sent_case_or_a_colleagues_draft(driver: 
 def test_erasure_retains_an_answer_that_is_saved_at_the_same_time(driver: Driver) -> None:
     draft = driver.request(CreateCase(type="RORM"), FIRM)
     save = SaveForm(case_id=draft.case_id, version=draft.version, values={"description": "Ny kum"})
-    blocked = text(
-        "SELECT count(*) FROM pg_locks WHERE NOT granted"
-        " AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
-    )
-    with ThreadPoolExecutor(1) as pool, begin(COLLEAGUE) as work:
-        OPERATIONS["save_form"](save, work)
-        erasing = pool.submit(driver.consume, PersonErased(person_id=FIRM.user_id, revision=9))
-        until(lambda: work.session.scalar(blocked))
-    erasing.result()
+    erase = partial(driver.consume, PersonErased(person_id=FIRM.user_id, revision=9))
+    outcome_during(partial(OPERATIONS["save_form"], save), COLLEAGUE, erase)
     assert driver.look(draft, COLLEAGUE).values == {"description": "Ny kum"}

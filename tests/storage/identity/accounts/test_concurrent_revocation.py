@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from functools import partial
 
-from sqlalchemy import text
-
-from services.chassis.db.transaction import begin
 from services.identity.contract.operations.firms import MergeFirm
 from services.identity.contract.operations.invitations import ConfirmJoining, WithdrawInvitation
 from services.identity.contract.operations.login import CompleteFactor
@@ -18,27 +14,11 @@ from services.identity.contract.operations.users import ListUsers, LockUser
 from services.identity.store import registrations
 from tests.storage.identity.driver import OPERATIONS, OTHER_ORGNR, PASSWORD, SYSTEM
 from tests.storage.identity.invited import PER, PERS_MOBILE, invited, joining, token
-from tests.storage.identity.login.test_parallel_guesses import outcome_of
-from tests.support.waiting import until
-
-BLOCKED = text(
-    "SELECT count(*) FROM pg_locks WHERE NOT granted"
-    " AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
-)
+from tests.storage.races import outcome_during
 
 
 def performing(request):
     return partial(OPERATIONS[request.operation()], request)
-
-
-def outcome_during(change, actor, send) -> str:
-    """Call `send` while the actor's change is uncommitted, and commit once it waits or ends."""
-    with ThreadPoolExecutor(1) as pool, begin(actor) as work:
-        change(work)
-        work.session.flush()
-        sent = pool.submit(outcome_of, send)
-        until(lambda: sent.done() or work.session.scalar(BLOCKED))
-    return sent.result()
 
 
 def test_an_invitation_that_is_being_withdrawn_creates_no_account(driver, nora):

@@ -143,11 +143,25 @@ def _changes(
         field = case.type.fields[name]
         return format_answer(field, answers[name], {}, "nb") if name in answers else "–"
 
+    def old_and_new(name: str) -> tuple[str, str]:
+        old, new = shown(name, case.row.form), shown(name, form)
+        if old == new and name == case.type.property_field:
+            return _exact_places(case, case.row.form), _exact_places(case, form)
+        return old, new
+
     pairs = [
         *((PERSON[x], getattr(person, x), getattr(case.row.addressee, x)) for x in PERSON),
-        *((case.type.fields[x].label, shown(x, case.row.form), shown(x, form)) for x in changed),
+        *((case.type.fields[x].label, *old_and_new(x)) for x in changed),
     ]
     return [records.row(label, f"{old} → {new}") for label, old, new in pairs if old != new]
+
+
+def _exact_places(case: LockedCase, form: dict[str, Any]) -> str:
+    """Return the properties with their municipality and position, which a receipt omits."""
+    return "\n".join(
+        each.key if each.lat is None else f"{each.key} ({each.lat}, {each.lon})"
+        for each in case.type.properties(form)
+    )
 
 
 def _zone_of_property(case: LockedCase) -> str:

@@ -93,3 +93,14 @@ def test_no_firm_is_attached_to_a_repair_order(driver: Driver) -> None:
     case = driver.request(notice, CASEWORKER)
     know(driver)
     assert driver.refused(transfer(case, confirmations=[]), CASEWORKER).code == "ActionNotOpen"
+
+
+@pytest.mark.parametrize(
+    ("change", "recorded"),
+    [({"kommunenr": "5607"}, "5607-164/123"), ({"lat": 60.39, "lon": 5.32}, "60.39, 5.32")],
+)
+def test_a_propertys_municipality_or_position_can_be_corrected_alone(driver, change, recorded):
+    request = correction(registered(driver), values={"properties": [PROPERTY | change]})
+    driver.request(request, CASEWORKER)
+    [event] = driver.published("registration_corrected")
+    assert recorded in str(event["record"]).partition("→")[2]

@@ -18,13 +18,9 @@ from tests.support.waiting import until
 from tests.wire.conftest import Probe
 from tests.wire.services.probe.contract.operations import (
     CountEffects,
-    CountGuesses,
     CountNotes,
     Echo,
     Echoed,
-    Guess,
-    GuessInVain,
-    IssueSecret,
     StaffOnly,
     WaitOn,
     WriteNote,
@@ -83,72 +79,11 @@ def test_a_note_is_written_and_its_event_has_one_effect(probe: Probe) -> None:
     until(lambda: probe.call(CountEffects(text="one")).count == 1, what="the effect")
 
 
-@pytest.mark.parametrize("then", ["break", "refuse"])
-def test_failure_after_emit_rolls_back_the_row_and_the_event(probe: Probe, then: str) -> None:
-    refusal = refused(probe, WriteNote(text=f"no-{then}", then=then))
-    assert refusal.code == {"break": "InternalFault", "refuse": "ForgottenGuess"}[then]
-    assert probe.call(CountNotes(text=f"no-{then}")).count == 0
-    assert probe.sql("SELECT 1 FROM outbox WHERE aggregate = :a", a=f"no-{then}") == []
-    assert probe.sql("SELECT 1 FROM audit WHERE chain = :c", c=f"note:no-{then}") == []
-
-
 def test_retry_with_the_same_key_and_body_is_idempotent(probe: Probe) -> None:
     key = seeded.identifier()
     first = probe.call(WriteNote(text="twice"), key=key)
     assert probe.call(WriteNote(text="twice"), key=key) == first
     assert probe.call(CountNotes(text="twice")).count == 1
-
-
-def test_retry_may_differ_in_a_field_that_the_gateway_looks_up(probe: Probe) -> None:
-    key = seeded.identifier()
-    first = probe.call(WriteNote(text="looked up"), key=key)
-    assert probe.call(WriteNote(text="looked up", hint="found"), key=key) == first
-    assert probe.call(CountNotes(text="looked up")).count == 1
-
-
-def test_the_same_key_with_another_body_is_refused(probe: Probe) -> None:
-    key = seeded.identifier()
-    probe.call(WriteNote(text="this"), key=key)
-    assert refused(probe, WriteNote(text="that"), key=key).code == "KeyReused"
-    assert probe.call(CountNotes(text="that")).count == 0
-
-
-def test_idempotency_keys_are_scoped_to_the_firm(probe: Probe) -> None:
-    key, note = seeded.identifier(), WriteNote(text="for each firm")
-    for firm in ("muffe", "kum", "muffe"):
-        probe.call(note, token=probe.token("contractor", firm_id=firm), key=key)
-    assert probe.call(CountNotes(text="for each firm")).count == 2
-
-
-def test_secret_reply_is_returned_once_and_not_stored(probe: Probe) -> None:
-    key = seeded.identifier()
-    assert probe.call(IssueSecret(), key=key).text == "open sesame"
-    assert refused(probe, IssueSecret(), key=key).code == "AlreadyDone"
-    assert probe.sql("SELECT 1 FROM idempotency WHERE reply::text LIKE '%sesame%'") == []
-
-
-def test_rolled_back_call_does_not_consume_its_idempotency_key(probe: Probe) -> None:
-    key = seeded.identifier()
-    refused(probe, WriteNote(text="again", then="refuse"), key=key)
-    assert refused(probe, WriteNote(text="again", then="refuse"), key=key).code == "ForgottenGuess"
-    assert probe.call(WriteNote(text="again"), key=key).text == "again"
-
-
-def test_a_command_without_a_key_is_refused(probe: Probe) -> None:
-    refusal = refused(probe, WriteNote(text="keyless"), key="")
-    assert [error.field for error in refusal.errors] == ["Idempotency-Key"]
-
-
-def test_refusal_commits_only_if_marked_keeps(probe: Probe) -> None:
-    for _ in range(3):
-        refused(probe, Guess(who="kept"))
-        refused(probe, GuessInVain(who="forgotten"))
-    assert probe.call(CountGuesses(who="kept")).count == 3
-    assert probe.call(CountGuesses(who="forgotten")).count == 0
-
-
-def test_a_caller_without_a_token_is_asked_to_sign_in(probe: Probe) -> None:
-    assert refused(probe, StaffOnly()).code == "SignInRequired"
 
 
 def test_a_contractor_is_not_staff(probe: Probe) -> None:

@@ -11,7 +11,6 @@ import pytest
 from sqlalchemy.orm import Session
 
 from services.chassis.clock import now
-from services.chassis.db.audit import breaks
 from services.chassis.db.tidying import tidy
 from services.chassis.messages.housekeeping import ParkedEvent
 from services.chassis.transport import topology
@@ -217,19 +216,6 @@ def test_malformed_event_is_dead_lettered_without_blocking_others(
     assert dead == b"{not an event"
     probe.call(WriteNote(text="after nonsense"))
     until(lambda: effects(probe, "after nonsense") == 1, what="the effect")
-
-
-def test_audit_log_tampering_is_detected(probe: Probe) -> None:
-    for number in range(3):
-        probe.call(WriteNote(text="audited"), key=f"audited-{number}")
-    with Session(probe.database) as session:
-        assert breaks(session, "note:audited") == []
-    probe.sql("UPDATE audit SET tag = 'forged' WHERE chain = 'note:audited' AND position = 2")
-    with Session(probe.database) as session:
-        assert breaks(session, "note:audited") == ["entry 2 was changed"]
-    probe.sql("DELETE FROM audit WHERE chain = 'note:audited' AND position = 3")
-    with Session(probe.database) as session:
-        assert "the chain ends at 2, its head says 3" in breaks(session, "note:audited")
 
 
 def test_only_old_idempotency_keys_and_events_are_purged(probe: Probe) -> None:

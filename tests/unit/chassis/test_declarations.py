@@ -9,6 +9,7 @@ import pytest
 from services.cases.contract.operations.housekeeping import ReplayParked
 from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing, Query
+from services.chassis.transport.entrypoints import expose_features
 from services.chassis.transport.specs import OperationSpec, service_class
 from services.documents.contract.operations import ListDocuments
 
@@ -46,3 +47,18 @@ def test_a_module_holds_exactly_one_service(names: tuple[str, ...]) -> None:
 
     with pytest.raises(TypeError, match=f"holds {len(names)} service classes"):
         service_class(module)
+
+
+def test_imported_and_nameless_classes_are_not_services() -> None:
+    module, own = ModuleType("service"), type("Own", (), {"name": "own", "__module__": "service"})
+    nameless = type("Nameless", (), {"__module__": "service"})
+    vars(module).update(Own=own, Nameless=nameless, Imported=type("Imported", (), {"name": "x"}))
+
+    assert service_class(module) is own
+
+
+def test_an_operation_cannot_be_exposed_twice() -> None:
+    service = type("Service", (), {"__module__": "services.documents.service"})
+
+    with pytest.raises(TypeError, match="is exposed twice"):
+        expose_features("as_built", "as_built")(service)

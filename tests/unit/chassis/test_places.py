@@ -53,6 +53,11 @@ from services.chassis.norway.places import parse_street
         ("Einerlia 6 C/D", "Einerlia", "6c 6d", ""),
         ("Einerlia 6 I 5003 Bergen", "Einerlia", "6i", ""),
         ("Einerlia 46, H101", "Einerlia", "46", "H0101"),
+        ("Lyngbakken 7-7B", "Lyngbakken", "7 7b", ""),
+        ("Lyngbakken 7A-7", "Lyngbakken", "7 7a", ""),
+        ("Haugen 5 Bergen 5003", "Haugen", "5", ""),
+        ("Haugen 5 B 12", "Haugen", "5b", ""),
+        ("Haugen 5 5003 12", "Haugen", "5", ""),
     ],
 )
 def test_an_address_names_its_houses_and_its_flat(typed, street, houses, flat):
@@ -65,3 +70,12 @@ def test_an_address_names_its_houses_and_its_flat(typed, street, houses, flat):
 def test_a_number_in_the_name_of_a_street_is_not_the_house():
     assert parse_street("Gate 1 12").houses == {"12"}
     assert not parse_street("Gate 1 12").shares_house(parse_street("Gate 2 12"))
+
+
+@pytest.mark.parametrize("typed", ["Felt B", "5003 Bergen", "Haugen 55567815"])
+def test_a_letter_a_postcode_or_a_phone_number_is_no_house_number(typed):
+    assert parse_street(typed).number is None
+
+
+def test_a_digit_is_no_house_letter():
+    assert [parse_street(typed).letter for typed in ("12 B", "12 3")] == ["b", ""]

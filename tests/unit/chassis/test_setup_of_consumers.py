@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import contextmanager
 from typing import Any
+from unittest.mock import Mock
 
 import eventlet
 import kombu.connection
@@ -84,3 +85,18 @@ def test_kombu_treats_the_timeout_as_a_connection_error() -> None:
     assert issubclass(
         ConsumerSetupTimeout, kombu.connection.Connection("amqp://").connection_errors
     )
+
+
+def test_a_process_is_not_ready_until_it_consumes(connection: Connection) -> None:
+    consumer = RawQueueConsumer()
+    with consumer.establish_connection() as established:
+        with pytest.raises(raw_consumer.NotConsuming):
+            raw_consumer.ensure_consuming()
+        consumer.on_consume_ready(established, None, [])
+        raw_consumer.ensure_consuming()
+
+
+def test_setup_does_not_begin_without_a_connection(connection, monkeypatch):
+    monkeypatch.setattr(connection, "ensure_connection", Mock(side_effect=ConnectionRefusedError))
+    with pytest.raises(ConnectionRefusedError), RawQueueConsumer().establish_connection():
+        pass

@@ -8,7 +8,10 @@ from datetime import date, datetime
 
 import pytest
 
+from services.chassis.messages.tables import ColumnSpec, TableOptions
 from services.chassis.tables import NoTable, read_rows
+from services.chassis.tables.columns import match_columns
+from services.chassis.tables.numbers import NumericCell, read_number, unambiguous
 from tests.support.workbooks import workbook
 
 TABLE = [
@@ -130,3 +133,50 @@ def test_a_workbook_that_would_fill_the_memory_is_refused() -> None:
 
 def test_a_truncated_workbook_is_refused() -> None:
     assert refusal(workbook({"Ark": TABLE})[:900]).facts["why"] == "workbook"
+
+
+@pytest.mark.parametrize("rows", ["Ola;5\nPer;12", "Ola;5\nPer;12;2.1.2025", "Slutt"])
+def test_short_rows_and_a_footer_are_no_sign_of_a_cut(rows: str) -> None:
+    table = read_rows(f"Navn;Stand;Dato\nKari;1200;1.1.2025\n{rows}".encode())
+    assert list(table)[2:] == [row.split(";") for row in rows.splitlines()]
+
+
+def test_a_row_of_values_is_not_the_header_although_it_has_more_text() -> None:
+    table = read_rows(b"Navn;Adresse;\nKari;Storgata 1;kari@firma.example\n")
+    assert table.header_line == 1
+
+
+def test_a_formula_that_only_begins_with_a_quote_is_not_unwrapped() -> None:
+    assert list(read_rows(b'Navn;Nr\nKari;"=""00""&A1"'))[1] == ["Kari", '="00"&A1']
+
+
+def test_a_file_without_cells_is_refused() -> None:
+    for content in (b";;;\n", workbook({"Tom": []})):
+        assert refusal(content).facts == {"why": "empty"}
+
+
+def test_the_user_can_choose_only_a_sheet_that_exists() -> None:
+    content = workbook({"Brukere": TABLE, "Nye": TABLE[:2]})
+
+    assert list(read_rows(content, options=TableOptions(sheet="Nye"))) == TABLE[:2]
+    with pytest.raises(NoTable) as refused:
+        read_rows(content, options=TableOptions(sheet="Gamle"))
+    assert refused.value.facts == {"why": "sheet", "sheets": ["Brukere", "Nye"]}
+
+
+@pytest.mark.parametrize(
+    ("header", "values"),
+    [
+        (["Stand 2026", "Stand 2025"], {"reading": "12"}),
+        (["Stand", "Stand 2025"], {}),
+        (["Stand 1", "Stand 2"], {}),
+    ],
+)
+def test_an_empty_cell_falls_back_only_to_an_earlier_year(header, values):
+    spec = ColumnSpec(headers={"reading": ["stand"]}, required=[])
+    assert match_columns(header, spec, {}).values(["", "12"]) == values
+
+
+@pytest.mark.parametrize("number", [1.25, 1.125])
+def test_a_numeric_cell_keeps_its_value_among_decimal_commas(number: float) -> None:
+    assert read_number(unambiguous(NumericCell(number)), ",") == number

@@ -166,3 +166,10 @@ def test_invalid_yaml_error_names_the_file(tmp_path: Path) -> None:
 def test_missing_folder_is_refused(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError):
         Catalogue.load([tmp_path / "nowhere"])
+
+
+def test_a_text_with_only_its_singular_form_is_missing(tmp_path: Path) -> None:
+    catalogue = in_all(tmp_path, "cases:\n  one: Én sak\n")
+    assert not catalogue.has("cases")
+    with pytest.raises(KeyError):
+        catalogue.text("cases", "nb", count=1)

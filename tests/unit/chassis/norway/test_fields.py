@@ -5,6 +5,7 @@ from pydantic import ValidationError
 
 from services.chassis.messages import Message
 from services.chassis.norway import Mobile, Orgnr, Phone
+from services.chassis.norway.postal import PostalAddress
 
 
 class Firm(Message):
@@ -13,6 +14,7 @@ class Firm(Message):
     orgnr: Orgnr = "123456785"
     phone: Phone = "+4755567815"
     mobile: Mobile = "+4799999999"
+    address: PostalAddress = "Storgata 1"
 
 
 def test_valid_input_is_normalised() -> None:
@@ -28,6 +30,7 @@ def test_valid_input_is_normalised() -> None:
         ("mobile", "5556781", "mobile_invalid"),
         ("mobile", "55567815", "mobile_invalid"),
         ("mobile", "+46701234567", "mobile_invalid"),
+        ("address", "c/o Li\nBygg 2\nStorgata 1\n5003 Bergen\nNorge", "postal_lines"),
     ],
 )
 def test_error_has_a_code_and_omits_the_input(field: str, value: str, code: str) -> None:

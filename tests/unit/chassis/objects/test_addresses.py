@@ -11,6 +11,7 @@ import pytest
 
 from services.chassis import clock
 from services.chassis.objects import StoreFailed, UnsafeKey, content_key, store_from
+from services.chassis.objects.keys import hash_in
 
 SECRET = "s3cr3t-of-a-store"
 
@@ -25,6 +26,7 @@ SECRET = "s3cr3t-of-a-store"
         f"s3://access:{SECRET}@127.0.0.1:9000/two/buckets",
         f"s3://:{SECRET}@127.0.0.1:9000/bucket",
         "s3://127.0.0.1:9000/bucket",
+        "s3://access:@127.0.0.1:9000/bucket",
         f"s3://access:{SECRET}@127.0.0.1:9000/bucket?style=vhost",
         f"folder:/objects then s3://access:{SECRET}@127.0.0.1:9000/",
     ],
@@ -94,3 +96,8 @@ def test_files_are_for_their_owner_only(tmp_path: Path) -> None:
     store.put("a/b", [b"x"])
 
     assert (tmp_path / "objects" / "a").stat().st_mode & 0o077 == 0
+
+
+def test_only_a_content_key_names_a_hash() -> None:
+    digest = "ab" * 32
+    assert [hash_in(f"{each}/{digest}") for each in ("sha256/ab", "uploads")] == [digest, None]

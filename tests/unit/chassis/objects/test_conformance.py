@@ -109,6 +109,14 @@ def test_size_mismatch_stores_nothing(store: ObjectStore, prefix: str, announced
     assert store.head(f"{prefix}/one") is None
 
 
+def test_reading_stops_once_the_announced_size_is_exceeded(store: ObjectStore, prefix: str) -> None:
+    chunks = iter([b"12", b"345", b"unread"])
+    with pytest.raises(WrongSize):
+        store.put(f"{prefix}/one", chunks, 3)
+
+    assert list(chunks) == [b"unread"]
+
+
 def test_failed_write_preserves_the_previous_object(store: ObjectStore, prefix: str) -> None:
     def breaking() -> Iterator[bytes]:
         yield b"half"

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from prometheus_client import REGISTRY
 
-from services.chassis.objects import ObjectStore, StoreFailed, store_from
+from services.chassis.objects import NoSuchObject, ObjectStore, StoreFailed, store_from
 from tests.support.s3_answers import DENIED, MISSING, THERE, s3_answering
 
 
@@ -77,3 +77,9 @@ def test_a_full_disk_leaves_the_earlier_object_whole(
         store.put("plan", [b"new"])
 
     assert b"".join(store.get("plan")) == b"old"
+
+
+@pytest.mark.parametrize(("length", "answer"), [(None, (404, "NoSuchKey")), (0, MISSING)])
+def test_a_missing_object_is_not_a_failure_of_the_store(length, answer):
+    with answering(THERE, answer) as store, pytest.raises(NoSuchObject):
+        store.get("plan", 0, length)

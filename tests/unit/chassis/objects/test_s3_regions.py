@@ -115,3 +115,10 @@ def test_explicit_region_is_never_redirected(network: Network) -> None:
         store_from(f"{STOCKHOLM}?region=eu-north-1").put("a", [b"x"], 1)
 
     assert {sent.region for sent in network.sent} == {"eu-north-1"}
+
+
+def test_a_bucket_in_a_third_region_is_not_taken_for_the_default(network: Network) -> None:
+    network.answers = [(301, {"x-amz-bucket-region": "eu-west-1"})]
+
+    with pytest.raises(StoreFailed, match="wrong_region"):
+        store_from(STOCKHOLM).ensure_reachable()

@@ -1,4 +1,4 @@
-"""Edge cases of the clamd protocol, against the real daemon."""
+"""Edge cases of the clamd protocol, against the real daemon and a faulty one."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from services.chassis import clock
 from services.documents.inspection import virus_scanner
 from services.documents.inspector.virus_checks import current_signatures
 from services.documents.settings import documents_settings
+from tests.support.liars import LIARS, liar
 from tests.support.virus_scanner import VirusScanner
 
 
@@ -42,3 +43,12 @@ def test_the_age_of_the_signatures_is_a_metric(scanner):
     current_signatures()
     built = REGISTRY.get_sample_value("virus_signatures_timestamp_seconds")
     assert abs(clock.now().timestamp() - built) < timedelta(days=1).total_seconds()
+
+
+@pytest.mark.parametrize(("lie", "cause"), [("has no memory", "allocate"), ("closes", "cut off")])
+def test_a_reply_without_a_verdict_names_its_cause(scanner, monkeypatch, lie, cause):
+    with liar(LIARS[lie]) as address:
+        monkeypatch.setenv("VIRUS_SCANNER", address)
+        documents_settings.cache_clear()
+        with pytest.raises(virus_scanner.NoAnswer, match=cause):
+            virus_scanner.scan([b"harmless"], lambda: None)

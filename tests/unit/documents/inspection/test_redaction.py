@@ -209,3 +209,53 @@ def test_empty_pages_stamped_scans_and_pictures_are_reported() -> None:
 def test_second_half_of_a_hyphenated_word_is_counted_once() -> None:
     original = saved(document([[(20, 200, "Til *Nord-*"), (20, 186, "*Tveit* i dag")]]))
     assert redacted(original, "Tveit")[0]["matches"] == [1]
+
+
+def rows(*texts: str) -> Page:
+    return [(20, 250 - 14 * number, text) for number, text in enumerate(texts)]
+
+
+@pytest.mark.parametrize(
+    "pages",
+    [
+        [rows("Turid", *["tekst"] * 4), rows("Fjellvang")],
+        [rows("Turid"), rows(*["tekst"] * 4, "Fjellvang")],
+        [[(160, 50, "Fjellvang"), (20, 250, "Turid")]],
+        [[(20, 250, "Fjellvang"), (160, 50, "Turid")]],
+    ],
+    ids=["not the last row", "not the first row", "further down", "an earlier column"],
+)
+def test_a_name_continues_only_from_the_end_of_a_column_to_the_top_of_the_next(pages):
+    assert redacted(saved(document(pages)), NAME)[0]["matches"] == [0]
+
+
+def test_a_row_of_another_column_does_not_interrupt_a_name() -> None:
+    page = [(160, 172, "Fjellvang"), (160, 200, "Turid"), (20, 186, "Eier")]
+    assert redacted(saved(document([page])), NAME)[0]["matches"] == [1]
+
+
+def test_a_page_in_an_undecodable_font_is_reported() -> None:
+    pdf = document([[(20, 200, "A B A B A B")]])
+    names = b"<</Differences[65/unknown1/unknown2]>>"
+    pdf.pages[0].Resources.Font.F.Encoding = pikepdf.Object.parse(names)
+    assert redacted(saved(pdf), NAME)[0]["pages_without_text"] == [1]
+
+
+def test_a_document_over_the_page_limit_is_refused() -> None:
+    assert redacted(saved(document([[]] * 9)))[0]["pages"] == 9
+    with pytest.raises(ValueError, match="too many pages"):
+        redacted(saved(document([[]] * 10)))
+
+
+def test_no_copy_is_made_if_a_stamp_cannot_be_searched(monkeypatch: pytest.MonkeyPatch) -> None:
+    add_stamp(pdf := document([[HEADER]]), NAME)
+    monkeypatch.setattr(pypdfium2.raw, "FPDFPage_Flatten", lambda *_: pypdfium2.raw.FLATTEN_FAIL)
+    with pytest.raises(pypdfium2.PdfiumError):
+        redacted(saved(pdf), NAME)
+
+
+def test_no_copy_is_made_if_the_parsers_disagree_about_the_pages() -> None:
+    add_stamp(pdf := document([[HEADER], [FOOTER]]), NAME)
+    original = saved(pdf).replace(b"/Count 2", b"/Count 1")
+    with pytest.raises(ValueError, match="ambiguous"):
+        redacted(original, NAME)

@@ -20,6 +20,7 @@ from services.documents.inspection.search_text import SearchText
         ("Nord\u2013Tveit", "Nord-\u200bTveit", ["NordTveit"]),
         ("O\u2019Li", "O'Li O\u00b4Li O\u02bcLi", ["O'Li", "O\u00b4Li", "O\u02bcLi"]),
         ("--", "a -- b", []),
+        ("Eva", "kapittel 2 e.v.a.", []),
     ],
 )
 def test_a_phrase_covers_whole_words(phrase: str, text: str, covered: list[str]) -> None:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pypdfium2
 import pytest
+import typst
 
 from services.documents.letters import typesetting
 from services.documents.letters.typesetting import CONTENTS, typeset
@@ -98,3 +99,9 @@ def test_a_letter_may_have_no_block_but_a_note(notes):
     body = [each for each in sheet["body"] if each["kind"] == "note"][:notes]
 
     assert len(pypdfium2.PdfDocument(typeset(sheet | {"body": body}))) == 1
+
+
+def test_an_error_other_than_a_missing_glyph_is_raised(tmp_path: Path) -> None:
+    (tmp_path / "broken.typ").write_text('#panic("broken layout")')
+    with pytest.raises(typst.TypstError, match="broken layout"):
+        typesetting.Typesetter().render_with_squares({"layout": "broken", "timestamp": 0}, tmp_path)

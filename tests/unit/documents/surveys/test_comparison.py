@@ -12,7 +12,7 @@ from services.chassis.messages.as_built import Permit
 from services.documents.contract.as_built import ComparisonFinding, SurveyComparison
 from services.documents.surveys.compare_places import farthest
 from services.documents.surveys.comparison import compare
-from services.documents.surveys.features import feature_of
+from services.documents.surveys.features import feature_of, position_in
 from services.documents.surveys.pipes import dimension_of, material_of, service_of
 from services.documents.surveys.placed import place
 from tests.support.as_built import CORNERS, WATER, moved, permit, survey
@@ -238,3 +238,32 @@ def test_every_attribute_is_exported_as_valid_json() -> None:
     repeated = sosi(joined=[]).replace("..OBJTYPE KUM", "..OBJTYPE KUM ..BILDE a ..BILDE b")
     (manhole,) = place(repeated.encode(), "sosi", 25832).objects
     assert manhole.attributes == {"OBJTYPE": "KUM", "BILDE": ["a", "b"]}
+
+
+@pytest.mark.parametrize(
+    ("written", "size"), [("9", None), ("10", 10), ("4000", 4000), ("4001", None)]
+)
+def test_an_implausible_dimension_is_not_read(written: str, size: int | None) -> None:
+    assert dimension_of("VL", {"Dimensjon": written}).value == size
+
+
+def test_a_pipe_measured_at_one_point_has_no_route() -> None:
+    comparison = compared(geojson([("VL", EAST, NORTH, 1.0)], []).encode(), format="geojson")
+    assert outcomes(comparison)["route"] == "not_comparable"
+
+
+def test_a_file_with_an_object_outside_norway_is_partly_read() -> None:
+    content = geojson([("KUM", EAST, 5_000_000.0, 1.0)]).encode()
+    assert place(content, "geojson", 25832).problem == "partly_read"
+
+
+@pytest.mark.parametrize(("aspect", "metres"), [("connection", 2), ("route", 3)])
+def test_a_distance_equal_to_the_tolerance_is_a_match(aspect: str, metres: int) -> None:
+    for distance, expected in ((metres, "match"), (metres + 0.1, "difference")):
+        shifted = survey(corners=[(east + distance, north) for east, north in CORNERS])
+        assert outcomes(compared(shifted))[aspect] == expected
+
+
+def test_a_photos_position_is_given_in_the_packages_system() -> None:
+    assert position_in(25832, *moved(EAST, NORTH)) == pytest.approx([EAST, NORTH], abs=0.01)
+    assert position_in(4326, 5.3, 60.4) == [5.3, 60.4]

@@ -112,6 +112,9 @@ def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
         (collection(LINE)[:-9], "pipes", "cut_off"),
         (collection(feature("LineString", [["x", 1], [2, 3]])), "pipes", "bad_number"),
         (collection(IN_METRES), "pipes", "no_system"),
+        (collection(feature("LineString", [[5, 95], [5, 96]])), "pipes", "no_system"),
+        (collection(LINE, crs="EPSG:25832"), "pipes", "outside_norway"),
+        (sosi(PIPES.replace("0 100", "x 100 5")), "pipes", "bad_number"),
         (collection(IN_METRES, crs="EPSG:3006"), "pipes", "unknown_system"),
         (collection(SWAPPED, crs="EPSG:25832"), "pipes", "outside_norway"),
         (collection(LINE), "areas", "no_areas"),
@@ -158,6 +161,9 @@ def test_nested_and_overlapping_parts_are_not_holes():
         ("Vann og avløp", {"bruk": "Spillvann", "navn": "Vassbakken"}, ("other", "", "")),
         ("Vannverket", {"OBJTYPE": "Avløpsledning"}, ("other", "", "")),
         ("VL_SP_OV", {}, ("other", "", "")),
+        ("Kjølevann", {"MATERIALE": ["PE", "PVC"]}, ("other", "", "")),
+        ("Vann", {"DIME_12345": 160}, ("water", "", "")),
+        ("Vann", {"UTVENDIGDI": 110}, ("water", "110", "")),
         ("Avløp felles", {"TYPE": "Ledning"}, ("combined", "", "")),
     ],
 )
@@ -178,3 +184,21 @@ def test_unknown_heights_and_empty_objects_do_not_stop_the_import(height):
 def test_damage_in_a_one_line_file_is_located_by_object():
     content = collection(LINE, LINE, feature("LineString", [["x", 1], [2, 3]]))
     assert read(content, "pipes")[0]["facts"] == {"line": 1, "objects": 2}
+
+
+def test_a_link_to_itself_does_not_make_an_export_incomplete():
+    assert read(collection(LINE, links=[{"rel": "self"}]), "pipes")[0]["objects"] == 1
+
+
+@pytest.mark.parametrize("limit", ["MAX_LAYER_OBJECTS", "MAX_VERTICES"])
+def test_a_layer_may_reach_its_limits_but_not_exceed_them(monkeypatch, limit):
+    monkeypatch.setattr(f"services.documents.surveys.layer.{limit}", 2)
+    bent = feature("LineString", [at(0, 0), at(9, 0), at(9, 9)])
+
+    assert read(collection(LINE, LINE), "pipes")[0]["objects"] == 2
+    assert read(collection(LINE, LINE, bent), "pipes")[0]["fault"] == "too_large"
+
+
+def test_small_objects_share_a_batch():
+    _counts, *batches, _end = layer_lines(collection(LINE, LINE), "pipes")
+    assert len(batches) == 1

@@ -38,6 +38,7 @@ def test_each_compound_code_has_that_horizontal_part(epsg: int, horizontal: int)
         ("EUR89 33", 25833),
         ("EUREF89 sone 35", 25835),
         ("EUR89 NTM 10", 5110),
+        ("EUR89 NTM 32", None),
         ("ETRS_1989_NTM_Zone_10", 5110),
         ("ED50_UTM32", 23032),
         ("WGS 84 / UTM zone 32N", 32632),
@@ -121,3 +122,7 @@ def test_a_survey_that_lacks_some_of_its_objects_is_refused():
     assert faults(one_page, "geojson") == [(None, "incomplete")]
     dangling = sosi().replace(".SLUTT", ".TRASE 98:\n..REF :99\n.SLUTT")
     assert [code for _, code in faults(dangling, "sosi")] == ["incomplete"]
+
+
+def test_the_initials_nn_name_no_height_system() -> None:
+    assert systems.height_datum_of("Målt av NN i mai") is None

@@ -2,19 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
+from datetime import datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, get_args
+from unittest.mock import AsyncMock
 
 import pytest
 from fastapi import FastAPI
 from httpx import ASGITransport, AsyncClient
 
 from gateway.app import build_app, build_gateway
+from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.addresses.models import AddressAnswer
 from gateway.settings import GatewaySettings
 from gateway.ui import case_type
+from services.chassis import clock
+from services.identity.contract.types.enums import StaffRole
 from services.identity.contract.types.utilities import Utilities, UtilityView
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.people import KARI, SIGRID, by_cookie
 
 VESTVIK = UtilityView(
     utility="vestvik",
@@ -88,3 +95,34 @@ async def staff_client(app: FastAPI) -> AsyncIterator[AsyncClient]:
     base_url = "http://operator.localhost:8000"
     async with AsyncClient(transport=transport, base_url=base_url) as client:
         yield client
+
+
+@pytest.fixture
+def as_firm(client: AsyncClient, bus: Bus) -> AsyncClient:
+    """A browser in which Kari is logged in."""
+    bus.open_session("kari", KARI)
+    client.headers.update(by_cookie("kari"))
+    return client
+
+
+@pytest.fixture
+def as_staff(staff_client: AsyncClient, bus: Bus) -> AsyncClient:
+    """A browser in which Sigrid is logged in, with every role."""
+    roles = frozenset(get_args(StaffRole))
+    bus.open_session("every-role", SIGRID.model_copy(update={"roles": roles}), "operator")
+    staff_client.headers.update(by_cookie("every-role"))
+    return staff_client
+
+
+@pytest.fixture
+def set_clock(monkeypatch: pytest.MonkeyPatch) -> Callable[[datetime], None]:
+    """A function that stops the clock at a given time."""
+    return lambda at: monkeypatch.setattr(clock, "now", lambda: at)
+
+
+@pytest.fixture
+def register(monkeypatch: pytest.MonkeyPatch) -> AsyncMock:
+    """Kartverket's address search, which finds nothing unless the test sets `return_value`."""
+    find = AsyncMock(return_value=AddressAnswer(source="kartverket"))
+    monkeypatch.setattr(Kartverket, "find", find)
+    return find

@@ -11,7 +11,8 @@ from httpx import AsyncClient
 
 from gateway.hooks import signature, sveve, vonage_signature
 from gateway.platform.api.description import ADDRESS, openapi
-from gateway.platform.session.access import access_of
+from gateway.platform.session.access import access_of, access_to
+from services.cases.contract.operations.zones import SetZone
 
 pytestmark = pytest.mark.anyio
 
@@ -170,3 +171,8 @@ async def test_openapi_document_is_complete(client: AsyncClient, app: FastAPI) -
 @pytest.mark.parametrize("path", ["/api/v1", "/api/v1/", "/api", "//", "/tull"])
 async def test_unknown_path_prefix_returns_404(client: AsyncClient, path: str) -> None:
     assert (await client.get(f"http://localhost:8000{path}")).status_code == 404
+
+
+def test_a_staff_operation_cannot_be_routed_in_the_contractor_portal():
+    with pytest.raises(TypeError, match="not for the users of this portal"):
+        access_to(SetZone, "contractor")

@@ -41,3 +41,19 @@ def test_csp_allows_external_images_only_from_the_tile_service() -> None:
 def test_tile_url_requires_the_tile_placeholders(url: str) -> None:
     with pytest.raises(ValidationError):
         TileService(url=url)
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("peer_urls", "gateway-0:8001"),
+        ("peer_urls", "http://gateway-0:0"),
+        ("peer_secret", "s" * 15),
+        ("peer_port", 8000),
+    ],
+)
+def test_replication_needs_urls_a_long_secret_and_its_own_port(name, value):
+    valid = {"environment": "sandbox", "port": 8000, "peer_port": 8001, "peer_secret": "s" * 16}
+    GatewaySettings(**valid)
+    with pytest.raises(ValidationError, match=name.upper()):
+        GatewaySettings(**valid | {name: value})

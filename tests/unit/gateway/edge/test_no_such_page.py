@@ -6,15 +6,22 @@ import pytest
 from httpx import AsyncClient
 
 from services.cases.contract.operations.freezes import ListFreezes
+from services.cases.contract.operations.legacy_cases import ListLegacyRows
+from services.cases.contract.operations.opinions import ListUnits
 from services.cases.contract.operations.zones import ListZones
 from services.cases.contract.types.freezes import FreezeWindows
+from services.cases.contract.types.legacy_cases import LegacyRows
+from services.cases.contract.types.opinions import Units
 from services.cases.contract.types.zones import Zones
-from services.documents.contract.operations import GetDocument, ListLegalBases
+from services.documents.contract.operations import GetDocument, ListLegalBases, OpenPage
+from services.documents.contract.pages import OpenedPage
 from services.documents.contract.types import LegalBases
 from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.types.users import StaffPage
 from services.notify.contract.operations.manual import ListManualChapters, ListManualVersions
+from services.notify.contract.operations.seminar_remarks import ListRemarks
 from services.notify.contract.types.manual import ManualChapters, ManualVersions
+from services.notify.contract.types.seminars import Remarks
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.features.incidents.test_incident_photos import document
@@ -94,3 +101,27 @@ async def test_practice_routes_do_not_exist_at_a_real_utility(client: AsyncClien
     ):
         answer = await client.request(method, address, headers=by_cookie("kari"))
         assert answer.status_code == 404, address
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/arkiv/poster/document-1",
+        "/import/rad?nr=7",
+        "/enheter/7",
+        "/fagdager/host/innspill/7",
+        "/saker/case-1/fra-sokeren/decide",
+        "/saker/case-1/rett-opplysninger",
+        "/standardtekster/ny/hilsen",
+        "/api/v1/documents/document-1/page",
+    ],
+)
+async def test_a_page_without_its_subject_is_not_found(as_staff, bus, path):
+    unsent = document().model_copy(update={"journal_number": None})
+    show_case(bus)
+    bus.answer(GetDocument, unsent)
+    bus.answer(OpenPage, OpenedPage(pages=0))
+    bus.answer(ListLegacyRows, LegacyRows(items=[], next=None))
+    bus.answer(ListUnits, Units(items=[], staff=[]))
+    bus.answer(ListRemarks, Remarks(items=[]))
+    assert (await as_staff.get(path)).status_code == 404

@@ -186,7 +186,7 @@ async def test_invalid_name_or_phone_does_not_block_a_report(
     assert spooled_report(settings).reporter.phone == kept_as
 
 
-@pytest.mark.parametrize(("waited", "is_late"), [("3600", True), ("30", False), ("lenge", False)])
+@pytest.mark.parametrize(("waited", "is_late"), [("120", True), ("119", False), ("lenge", False)])
 async def test_report_queued_offline_says_when_it_was_written(
     client: AsyncClient, settings: GatewaySettings, waited: str, is_late: bool
 ) -> None:
@@ -200,7 +200,7 @@ async def test_report_queued_offline_says_when_it_was_written(
     report = spooled_report(settings)
     assert (report.written_at is not None) == is_late
     if report.written_at:
-        assert timedelta(hours=1) <= clock.now() - report.written_at < timedelta(hours=2)
+        assert timedelta(minutes=2) <= clock.now() - report.written_at < timedelta(minutes=4)
     reported = page_values(report, "")["description"]
     assert ("uten dekning til nå. Vannet spruter." in reported) == is_late
 

@@ -128,3 +128,11 @@ def test_call_names_hazards_first() -> None:
     report = EmergencyReport(reference="A-222222", reported_at=clock.now(), **facts)
     words = alarm(report)
     assert "Kritisk hendelse. Fare: strøm, is på veien. Eksempelveien 14." in words
+
+
+def test_old_copies_from_a_peer_do_not_reset_a_sources_count():
+    sources = Sources()
+    sources.count("caller")
+    for _ in range(10):
+        sources.count_replicated("caller", clock.now() - timedelta(minutes=11))
+    assert sources.count("caller") == 2

@@ -14,12 +14,13 @@ from prometheus_client import REGISTRY
 from gateway.emergency.receipt import secret_of
 from gateway.emergency.replication import replicator
 from gateway.emergency.replication.copies import Copies
-from gateway.emergency.spool import RETENTION
+from gateway.emergency.spool import RETENTION, Spool
+from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import RemoteRefusal
 from services.chassis import clock
 from services.notify.contract.operations.reporting import ReportEmergency
 from tests.unit.gateway.emergency.replicas import Replica, start, until
-from tests.unit.gateway.emergency.test_emergencies import incident
+from tests.unit.gateway.emergency.test_emergencies import ADDRESS, FACTS, incident, lane_for
 
 pytestmark = pytest.mark.anyio
 PHONE = "+4799900001"
@@ -185,3 +186,40 @@ async def test_copies_expire_with_the_original_and_do_not_return(
     second.spool.purge_settled(later - RETENTION)
     assert Copies(second.spool).merge(bundles) == []
     assert second.files == set()
+
+
+async def test_a_recording_waits_for_a_report_that_may_be_on_a_peer(replicas):
+    await replicas[0].start()
+    lane = replicas[0].lane
+    for reference, stored in (("A-222222", 1), ("other", 0)):
+        await lane.spool_recording(reference, "https://calls.example/1")
+        assert len(lane.spool.recordings(reference)) == stored
+
+
+async def test_a_report_is_not_requested_twice_nor_sent_after_it_has_expired(
+    tmp_path, bus, set_clock
+):
+    lane = lane_for(Spool(tmp_path / "spool"), bus)
+    reference = (await lane.take_in(FACTS, "key", ADDRESS)).reference
+    copies = Copies(lane.spool)
+    copies.scan()
+    assert (copies.wanted(copies.inventory), len(copies.bundles([reference]))) == ([], 1)
+    set_clock(clock.now() + timedelta(days=8))
+    assert copies.bundles([reference]) == []
+
+
+def test_a_peers_addresses_do_not_replace_known_ones(settings):
+    portals = PortalAddresses(settings)
+    for phone in ("+4711111111", "+4722222222"):
+        portals.adopt({"vestvik": {"duty_phone": phone}})
+    assert portals.duty_phone("vestvik") == "+4711111111"
+
+
+async def test_a_marker_without_its_report_is_no_reason_to_request_a_copy(tmp_path, bus):
+    lane, peer = lane_for(Spool(tmp_path / "spool"), bus), Spool(tmp_path / "peer")
+    reference = (await lane.take_in(FACTS, "key", ADDRESS)).reference
+    ours, theirs = Copies(lane.spool), Copies(peer)
+    for spool, copies in ((lane.spool, ours), (peer, theirs)):
+        spool.mark(reference, "handed")
+        copies.scan()
+    assert (ours.wanted(theirs.inventory), theirs.wanted(ours.inventory)) == ([], [reference])

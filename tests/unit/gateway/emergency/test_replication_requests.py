@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from httpx import AsyncClient
 
+from gateway.emergency.replication import transport
 from gateway.emergency.replication.cipher import Cipher, NotAuthentic
 from gateway.emergency.replication.messages import PATH, Bundle, Reply, Request, SpoolFile
 from services.chassis import clock
@@ -58,3 +59,17 @@ def test_reply_is_valid_only_for_its_own_request() -> None:
     assert Reply.model_validate_json(cipher.decrypt(reply, requested)).node == "peer"
     with pytest.raises(NotAuthentic):
         cipher.decrypt(reply, other)
+
+
+@pytest.mark.parametrize(("secret", "cause"), [("other", "HTTP 403"), (SECRET, "Content-Length")])
+async def test_a_refusal_or_an_oversized_reply_fails_with_its_cause(
+    replicas, monkeypatch, secret, cause
+):
+    await replicas[0].start()
+    monkeypatch.setattr(transport, "MAX_MESSAGE_BYTES", 10)
+    client = transport.PeerClient(Cipher(secret))
+    try:
+        with pytest.raises(transport.PeerFailed, match=cause):
+            await client.exchange(replicas[0].url, request())
+    finally:
+        await client.close()

@@ -7,6 +7,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
+from structlog.testing import capture_logs
 
 from deploy.backup import reports, stored_files
 from gateway.emergency.restore import resend_after_restore
@@ -41,3 +42,17 @@ def test_note_of_a_restore_is_not_backed_up(tmp_path: Path) -> None:
     store = FolderStore(tmp_path / "objects")
     reports.announce_restore(store, clock.now(), clock.now())
     assert stored_files.copy_new(store, FolderStore(tmp_path / "backup")) == {}
+
+
+@pytest.mark.parametrize(("seconds", "is_resent"), [(59, True), (61, False)])
+@pytest.mark.anyio
+async def test_the_minute_before_the_backup_is_resent_too(tmp_path, seconds, is_resent):
+    spool, store, now = Spool(tmp_path / "spool"), FolderStore(tmp_path / "objects"), clock.now()
+    lane = lane_for(spool, Bus())
+    reference = (await lane.take_in(FACTS, "key", ADDRESS)).reference
+    spool.add_copies([Copy(f"{reference}.handed", "{}", now.timestamp() - seconds)])
+    reports.announce_restore(store, now, now + timedelta(hours=1))
+    with capture_logs() as logs:
+        await resend_after_restore(lane, store)
+    assert bool(spool.unsettled()) == is_resent
+    assert any(each["event"] == "spool_resending_after_restore" for each in logs) == is_resent

@@ -23,3 +23,4 @@ def test_recent_and_unforwarded_reports_are_retained(tmp_path: Path) -> None:
     spool.purge_settled(now + timedelta(days=1))
     assert sorted(spool.references()) == [taken, waiting]
     assert spool.marked(handed, "handed") is None
+    assert spool.marked(taken, "acked") == {"phone": "+4799900001"}

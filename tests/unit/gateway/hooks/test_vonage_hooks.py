@@ -193,3 +193,11 @@ async def test_sms_reply_1_retried_hours_later_accepts_no_incident(
     sms = {"message_uuid": "u1", "from": "4799900001", "text": "1", "timestamp": str(sent_at)}
     assert (await provider(client, "/hooks/vonage/sms", sms)).status_code == 200
     assert bus.of(AcknowledgeByText) == []
+
+
+async def test_a_call_status_may_be_retried_for_a_day(client, bus):
+    bus.answer(RecordDeliveryStatus, Nothing())
+    late = await provider(
+        client, address("event"), {"uuid": PRESSED["uuid"], "status": "ringing"}, age=86_400
+    )
+    assert late.is_success

@@ -125,3 +125,8 @@ async def test_a_read_counts_until_its_response_begins(app, client, bus):
     assert (await client.get("/api/v1/cases", headers=by_cookie("kari"))).is_success
     assert had_room == [None]
     assert gate.try_admit()
+
+
+async def test_a_refused_form_is_not_reloaded_by_the_browser(overloaded, as_firm):
+    refused = await as_firm.post("/saker/case-1/skjema/form", headers={"X-Unattended": "1"})
+    assert (refused.status_code, refused.headers.get("refresh")) == (503, None)

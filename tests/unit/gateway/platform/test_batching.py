@@ -105,3 +105,10 @@ async def test_a_cancelled_query_does_not_affect_the_others() -> None:
     await asyncio.sleep(0)
     first.cancel()
     assert await second == requested[1].model_dump_json()
+
+
+async def test_heavy_queries_are_sent_separately(monkeypatch):
+    monkeypatch.setattr(GetCase, "heavy", True)
+    broker = Broker()
+    await asyncio.gather(*map(broker.send, _cases(2)))
+    assert [len(each) for each in broker.sent] == [1, 1]

@@ -12,6 +12,7 @@ from gateway.platform.limits.body_allowance import (
     FORM_LIMIT,
     JSON_LIMIT,
     PART_LIMIT,
+    check_content_length,
     limit_of,
 )
 from tests.unit.gateway.bus import Bus
@@ -128,3 +129,8 @@ async def test_many_unknown_fields_do_not_block_the_gateway(
     assert len(answer.json()["errors"]) == 50
     answer = await client.post(address, json=few | {"one": {"more": 1}}, headers=headers)
     assert (answer.status_code, answer.json()["code"]) == (413, "TooManyFields")
+
+
+@pytest.mark.parametrize("length", [b"100", b"many"])
+def test_a_declared_length_is_refused_only_above_the_limit(length):
+    check_content_length({"headers": [(b"content-length", length)]}, 100)

@@ -6,12 +6,13 @@ RabbitMQ 4.2.6 and 4.3.0 refuse it.
 from __future__ import annotations
 
 from typing import Any, cast
+from unittest.mock import AsyncMock
 
 import pytest
-from pika.exceptions import ChannelClosedByBroker
+from pika.exceptions import ChannelClosedByBroker, ProbableAuthenticationError
 from structlog.testing import capture_logs
 
-from gateway.platform.rpc.connection import AsyncChannel
+from gateway.platform.rpc.connection import AsyncChannel, log_if_refused
 from gateway.platform.rpc.failures import ServiceUnavailable
 from gateway.platform.rpc.presence import Presence
 
@@ -64,3 +65,16 @@ async def test_a_stopped_service_is_still_unavailable_after_a_403() -> None:
 async def test_a_missing_queue_means_unavailable() -> None:
     with pytest.raises(ServiceUnavailable):
         await presence_over(Refusing(404), is_running=True).ensure("cases")
+
+
+async def test_a_consumer_is_trusted_until_a_call_times_out():
+    presence = presence_over(AsyncMock(), is_running=False)
+    await presence.ensure("cases")
+    presence.suspect("cases")
+    with pytest.raises(ServiceUnavailable):
+        await presence.ensure("cases")
+
+
+def test_a_connection_lost_during_login_is_not_logged_as_refused():
+    assert log_if_refused(ProbableAuthenticationError("(403) ACCESS_REFUSED"))
+    assert not log_if_refused(ProbableAuthenticationError("Stream connection lost"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.platform.problem import STATUS_OF_KIND, field_message, problem_of
+from gateway.platform.problem import STATUS_OF_KIND, field_message, problem_of, title_of
 from gateway.platform.rpc import CallTimedOut, RemoteRefusal, ServiceUnavailable
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.operations.catalogue import ListCaseTypes
@@ -206,3 +206,14 @@ def test_wrong_login_error_points_to_password_reset() -> None:
 )
 def test_an_unavailable_action_names_its_cause(reason, words):
     assert words in problem_of(ActionNotOpen(reason=reason), "en", "").title
+
+
+def test_a_changed_status_needs_no_reason_of_its_own():
+    changed = problem_of(
+        RemoteRefusal("ActionNotOpen", "conflict", facts={"reason": "status"}), "nb", ""
+    )
+    assert changed.title == title_of("ActionNotOpen", "conflict", "nb")
+
+
+async def test_the_base_class_of_refusals_is_no_problem_code(client):
+    assert (await client.get("/api/v1/problems/GatewayRefusal")).status_code == 404

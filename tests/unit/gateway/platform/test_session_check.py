@@ -7,8 +7,9 @@ import asyncio
 import pytest
 from httpx import AsyncClient
 
-from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session.check import SessionCheck
+from services.cases.contract.operations.reading import ListCases
 from services.chassis import clock
 from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.events.sessions import SessionEnded
@@ -76,3 +77,21 @@ async def test_background_fetch_does_not_extend_the_session(client: AsyncClient,
     await client.get("/saker", headers={**headers, "X-Unattended": "1"})
     await client.get("/saker", headers=headers)
     assert [requested.request.passive for requested in bus.of(CheckSession)] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("failure", "code"),
+    [
+        (RemoteRefusal("InvalidRequest", "invalid"), "SignInNeeded"),
+        (ServiceUnavailable("identity"), "OutOfService"),
+    ],
+)
+async def test_an_unverified_session_reaches_only_public_pages(as_firm, bus, failure, code):
+    bus.answer(CheckSession, failure)
+    assert (await as_firm.get("/api/v1/cases")).json()["code"] == code
+    assert not bus.of(ListCases)
+    assert (await as_firm.get("/personvern")).status_code == 200
+
+
+async def test_a_page_warns_before_an_idle_session_ends(as_firm):
+    assert 'id="idle"' in (await as_firm.get("/personvern")).text

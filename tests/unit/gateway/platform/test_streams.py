@@ -269,3 +269,21 @@ async def test_an_idle_stream_checks_its_session_only_before_it_sends(gateway, b
     bus.answer(CheckSession, RemoteRefusal("SessionEnded", "unauthenticated"))
     stream.push(case_note("case-1", 1))
     assert [text async for text in texts] == [b'event: end\ndata: {"why": "signed_out"}\n\n']
+
+
+async def test_an_idle_stream_waits_15_seconds_for_its_heartbeat(gateway, bus, monkeypatch):
+    stream, waits = await stream_of(gateway, bus, KARI), []
+    start = int(clock.monotonic()) + 60
+
+    async def wait(_, seconds):
+        assert seconds > 0
+        waits.append(seconds)
+
+    texts = feed(gateway, stream)
+    with monkeypatch.context() as patched:
+        patched.setattr(clock, "monotonic", lambda: start + sum(waits))
+        patched.setattr(Stream, "wait", wait)
+        await opening(texts)
+        assert (await anext(texts)).startswith(b": still here")
+    await texts.aclose()
+    assert waits == [15]

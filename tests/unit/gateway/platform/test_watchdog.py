@@ -8,6 +8,7 @@ import pytest
 
 from gateway.platform.rpc import watchdog
 from gateway.platform.rpc.watchdog import Watchdog
+from services.chassis import clock
 
 pytestmark = pytest.mark.anyio
 
@@ -34,3 +35,15 @@ async def test_a_slow_call_is_tolerated_until_no_service_answers(
     dog.call_sent()
     await asyncio.wait_for(watching, 30)
     assert len(answers) == 1
+
+
+async def test_a_connection_is_given_up_only_after_eight_silent_seconds(monkeypatch):
+    monkeypatch.setattr(watchdog, "CHECK_SECONDS", 0)
+    dog = Watchdog(lambda _: asyncio.sleep(0))
+    watching = asyncio.create_task(dog.until_silent())
+    for now, is_given_up in ((100, False), (107, False), (108, True)):
+        monkeypatch.setattr(clock, "monotonic", lambda at=now: at)
+        for _ in range(20):
+            await asyncio.sleep(0)
+            dog.call_sent()
+        assert watching.done() == is_given_up

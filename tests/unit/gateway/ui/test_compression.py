@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
+from gateway.ui.assets import assets
+
 pytestmark = pytest.mark.anyio
 COOKIE = {"Cookie": "other=1"}
 
@@ -33,3 +35,9 @@ async def test_compression_depends_on_who_chose_the_url(
     answer = await client.get(f"/personvern{query}", headers=headers)
     assert answer.headers.get("content-encoding") == encoding
     assert answer.text.rstrip().endswith("</html>")
+
+
+@pytest.mark.parametrize("accepted", ["gzip", "identity"])
+async def test_a_script_is_compressed_only_on_request(client, accepted):
+    answer = await client.get(assets().url("offline.js"), headers={"Accept-Encoding": accepted})
+    assert answer.headers.get("content-encoding", "identity") == accepted

@@ -12,6 +12,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from gateway.ui.document_names import name_of
 from services.cases.contract.types.case import TimelineEntry
 from services.chassis import clock
 from services.chassis.objects import ObjectStore, content_key
@@ -133,3 +134,8 @@ async def test_submitted_file_is_listed_before_documents_gets_the_event(
     show_case(bus, sent)
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
     assert ("1.pdf" in page, "2.pdf" in page) == (True, False)
+
+
+def test_a_records_own_title_is_replaced_only_in_english():
+    record = document(1, "svar.pdf", "ANNET", b"", record="answer", title="Svar på brev 2")
+    assert name_of(record, "nn") == "Svar på brev 2" != name_of(record, "en")

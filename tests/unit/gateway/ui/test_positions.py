@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from gateway.ui.positions import read_position
+from gateway.ui.property_points import shown_point
 
 
 @pytest.mark.parametrize(
@@ -34,3 +35,8 @@ def test_west_is_negative() -> None:
 @pytest.mark.parametrize("typed", ["ved kummen", "60.39° N, 5.32° N", "60°75'N 5°19'E", "60.39"])
 def test_other_text_is_not_a_position(typed: str) -> None:
     assert read_position(typed) is None
+
+
+def test_an_unreadable_position_does_not_make_the_address_count_as_found():
+    shown = shown_point({"address": "Kaien 2", "lat": "ved sjøen", "lon": "ved sjøen"})
+    assert shown == {"found": "", "point": "", "position": "ved sjøen"}

@@ -64,3 +64,7 @@ def test_every_coded_value_has_a_translation() -> None:
     coded = [(name, word) for name, word in AUDITED if word not in ("", *LANGUAGES)]
     raw = [(n, word) for n, word in coded if [t for _, t in WRITER.pairs({n: word})] == [word]]
     assert raw == []
+
+
+def test_a_single_nested_fact_is_shown_with_its_label():
+    assert WRITER.sentence({"late": True}) in WRITER.sentence({"caseworker": {"late": True}})

@@ -9,12 +9,14 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.features.accounts.audit_logs import merge
+from gateway.platform.rpc import RemoteRefusal
 from gateway.ui.audit_labels import choices, key_of, tag_label
 from services.cases.contract.operations import privacy as cases
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
 from services.documents.contract import operations as documents
-from services.identity.contract.operations.trail import ListTrail
+from services.documents.contract.operations import ListActivity
+from services.identity.contract.operations.trail import ListTrail, RecordExport
 from services.notify.contract.operations import housekeeping as notify
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import SIGRID, by_cookie
@@ -122,6 +124,7 @@ async def test_export_has_every_page_in_words_and_no_formula(
     last = trail(1).model_copy(update={"items": [entry(1).model_copy(update=fields)]})
     bus.answer(ListTrail, lambda request: last if request.cursor else trail(3, 2, more=True))
     exported = await staff_client.get("/api/v1/operator/audit.csv", headers=by_cookie("staff"))
+    assert not bus.of(RecordExport), "the audit log records its own export"
     rows = list(csv.DictReader(exported.text.lstrip("\ufeff").splitlines(), delimiter=";"))
     assert [row["Tid"][-8:] for row in rows] == ["14:03:00", "14:02:00", "14:01:00"]
     shown = [rows[-1][column] for column in ("Handling", "Hvem", "Gjelder", "Opplysninger")]
@@ -136,3 +139,13 @@ async def test_export_is_refused_while_a_service_is_down(
     bus.answer(ListTrail, trail(1))
     exported = await staff_client.get("/api/v1/operator/audit.csv", headers=by_cookie("staff"))
     assert exported.status_code == 503
+
+
+@pytest.mark.parametrize(
+    ("code", "kind", "status"),
+    [("OutOfService", "unavailable", 200), ("InvalidRequest", "invalid", 422)],
+)
+@pytest.mark.anyio
+async def test_own_activity_tolerates_an_outage_but_not_a_refusal(as_firm, bus, code, kind, status):
+    bus.answer(ListActivity, RemoteRefusal(code, kind))
+    assert (await as_firm.get("/api/v1/me/activity")).status_code == status

@@ -16,6 +16,7 @@ from services.notify.contract.operations.contacts import ListContacts, SetContac
 from services.notify.contract.types.contacts import ContactPoint, ContactPoints, ContactPurpose
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.emergency.test_emergencies import REPORT
+from tests.unit.gateway.features.today.test_today import log_in
 from tests.unit.gateway.people import SIGRID, by_token
 
 pytestmark = pytest.mark.anyio
@@ -108,3 +109,14 @@ def configured(phone: str) -> UtilityConfigured:
     return UtilityConfigured(
         utility_id="fjordby", name="Fjordby", short_name="F", duty_phone=phone, training=False
     )
+
+
+@pytest.mark.parametrize(
+    ("role", "own", "other"),
+    [("duty_officer", "emergency", "portal_help"), ("editor", "portal_help", "emergency")],
+)
+async def test_each_role_opens_only_its_own_contact_forms(staff_client, bus, role, own, other):
+    bus.answer(ListContacts, ContactPoints(items=[]))
+    staff_client.headers.update(log_in(bus, role))
+    assert (await staff_client.get(f"/kontaktpunkter/{own}")).status_code == 200
+    assert (await staff_client.get(f"/kontaktpunkter/{other}")).status_code == 403

@@ -8,7 +8,9 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session.access import access_of
+from services.cases.contract.operations.as_built import GetAsBuiltBasis
 from services.chassis.messages import Actor
 from services.identity.contract.types.api_keys import UtilityScope
 from tests.support.scopes import UTILITY_SCOPE_OF
@@ -60,3 +62,23 @@ async def test_every_staff_route_needs_its_scope_or_is_closed(
 async def test_key_is_unknown_on_the_contractor_portal(client: AsyncClient, bus: Bus) -> None:
     key = key_with(bus, "gis", "cases:read")
     assert (await client.get("/api/v1/cases", headers=key)).status_code == 401
+
+
+@pytest.mark.parametrize(
+    ("roles", "code"),
+    [({"document_reader"}, "ScopeMissing"), ({"document_reader", "case_reader"}, "CaseNotFound")],
+)
+async def test_a_survey_comparison_also_needs_access_to_cases(staff_client, bus, roles, code):
+    bus.make_key(
+        "epk_gis", Actor(audience="operator", utility="fjordby", roles=roles), "documents:read"
+    )
+    bus.answer(GetAsBuiltBasis, RemoteRefusal("CaseNotFound", "not_found"))
+    answer = await staff_client.get(
+        "/api/v1/cases/c1/survey-comparison", headers=by_token("epk_gis")
+    )
+    assert answer.json()["code"] == code
+
+
+async def test_a_scope_opens_no_page(staff_client, bus):
+    key = key_with(bus, "billing", *get_args(UtilityScope))
+    assert (await staff_client.get("/malere", headers=key)).status_code == 403

@@ -10,6 +10,7 @@ import pytest
 import yaml
 from httpx import AsyncClient
 
+from gateway.features.case_types.editor.content import has_location
 from gateway.platform.rpc import RemoteRefusal
 from gateway.ui.manual.shipped import chapter_file
 from services.cases.catalogue.case_type import CaseType
@@ -68,3 +69,9 @@ def test_examples_on_the_help_page_are_valid(language: str) -> None:
     changed = CaseType(read_type(yaml.safe_dump(meter | quick)))
     later = next(field for field in changed.definition.fields() if field.name == "later")
     assert later.shown_when == {question["name"]: ["yes"]}
+
+
+def test_a_conditional_property_question_cannot_route_a_case():
+    field = {"name": "properties", "type": "properties", "required": True}
+    assert has_location({"steps": [{"fields": [field]}]})
+    assert not has_location({"steps": [{"fields": [field | {"shown_when": {"work": ["new"]}}]}]})

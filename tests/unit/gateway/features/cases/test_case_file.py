@@ -14,12 +14,17 @@ from gateway.features.cases.case_export import COLUMNS, stream_cases_csv
 from gateway.platform.formats.spreadsheet import BOM, escape_formula
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
+from services.cases.contract.operations.deficiencies import GetSubmissions
 from services.cases.contract.operations.overview import ExportCases
 from services.cases.contract.operations.reports import GetCaseTimings
 from services.cases.contract.types.case import CasePage, CaseRow
+from services.cases.contract.types.catalogue import FieldView
+from services.cases.contract.types.deficiencies import Submissions
 from services.cases.contract.types.parties import FirmRef
 from services.cases.contract.types.reports import CaseTiming, CaseTimings
+from services.chassis import clock
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, SIGRID, by_cookie, by_token
 
 pytestmark = pytest.mark.anyio
@@ -184,3 +189,16 @@ async def test_refused_export_returns_an_error_response(client: AsyncClient, bus
 def test_formulas_are_escaped(start: str) -> None:
     assert escape_formula(f"{start}1+1") == f"'{start}1+1"
     assert escape_formula("Storgata 1") == "Storgata 1"
+
+
+async def test_a_version_shows_an_answer_that_was_empty_before(as_firm, bus):
+    show_case(bus, fields=[FieldView(name="built", type="number", whole=True, label=WORDS)])
+    change = {"field": "built", "step": "form", "after": 1987}
+    version = {
+        "version": 2,
+        "at": clock.now(),
+        "by": {"person_id": "kari", "name": "Kari"},
+        "changes": [change],
+    }
+    bus.answer(GetSubmissions, Submissions(items=[version]))
+    assert "1987" in (await as_firm.get("/saker/case-1/versjoner")).text

@@ -8,6 +8,7 @@ import pytest
 from httpx import AsyncClient
 
 from services.cases.contract.types.case import TimelineEntry
+from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.enums import Status
 from services.chassis import clock
 from tests.unit.gateway.bus import Bus
@@ -95,3 +96,16 @@ async def test_only_a_closed_notice_of_work_is_labelled_unapproved(
     bus.open_session("kari", KARI)
     show_case(bus, _step("close", "closed"), status="closed", waiting_on="nobody", **kind)
     assert NOT_APPROVED not in (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
+
+
+@pytest.mark.parametrize(("status", "is_offered"), [("in_progress", True), ("closed", False)])
+async def test_the_firms_reference_can_be_changed_until_the_case_ends(
+    as_firm, bus, status, is_offered
+):
+    show_case(
+        bus,
+        fields=[FieldView(name="own_reference", type="text", label=WORDS)],
+        status=status,
+        standing="applicant",
+    )
+    assert ("/saker/case-1/referanse" in (await as_firm.get("/saker/case-1")).text) == is_offered

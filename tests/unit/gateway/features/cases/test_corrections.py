@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
+from gateway.features.cases.corrections import Corrections
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.deficiencies import SupplementCase
-from services.cases.contract.types.catalogue import Choice, FieldView
+from services.cases.contract.types.catalogue import CaseTypeView, Choice, FieldView, StepView
 from services.chassis import clock
 from services.documents.contract.operations import StartUpload
 from tests.unit.gateway.bus import Bus
@@ -98,3 +99,36 @@ async def test_a_file_alone_is_an_answer(client: AsyncClient, asked: Bus) -> Non
     assert [(each.item_id, each.document_ids) for each in sent.request.answers] == [
         ("i3", ["document-1"])
     ]
+
+
+def test_a_reply_can_change_only_visible_answers_that_the_firm_typed(bus):
+    fields = [
+        *FIELDS,
+        FieldView(name="from_map", type="yes_no", label=WORDS, touches="source"),
+        FieldView(name="hidden", type="text", label=WORDS, shown_when={"services": ["foul"]}),
+    ]
+    letter = {"number": 1, "severity": "minor", "sent_at": clock.now(), "due_at": clock.now()}
+    case = show_case(
+        bus, deficiencies=[letter | {"items": [_item(1, "where"), _item(2, "from_map")]}]
+    )
+    form = CaseTypeView.model_construct(steps=[StepView(key="form", title=WORDS, fields=fields)])
+    corrections = Corrections(case, form)
+    assert [each.name for each in corrections.choices] == ["services"]
+    for name in ("plan", "services"):
+        corrections.add_other(name)
+    assert (list(corrections.fields), corrections.other_values) == (["i1", "other-services"], {})
+
+
+@pytest.mark.parametrize(
+    ("form", "answered"),
+    [
+        ({"no_item": "yes", "text": "Kommer"}, []),
+        ({"items": "i2", "answers.i2.value": "foul"}, ["i2"]),
+    ],
+)
+async def test_a_paper_reply_may_answer_no_item_or_only_correct_a_value(
+    as_staff, asked, form, answered
+):
+    received = {"received_on": str(clock.today()), "has_items": "1"}
+    await as_staff.post("/saker/case-1/fra-sokeren/supplement", data=received | form)
+    assert [each.item_id for each in asked.of(SupplementCase)[0].request.answers] == answered

@@ -13,10 +13,12 @@ from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.people import SIGRID
 
 NOW = clock.now()
+DECISION = {"outcome": "approved", "text": "Godkjent"}
+TO_PROPOSE = {"awaits_document": True, "actions": [{"name": "propose_decision", "enabled": True}]}
 TO_TAKE = {"status": "received", "actions": [{"name": "assign", "enabled": True}]}
 
 
-def _appealed(state: str, **more: Any) -> dict[str, Any]:
+def appealed(state: str, **more: Any) -> dict[str, Any]:
     by = {"person_id": "kari", "name": "Kari"}
     appeal = {"text": "Uenig", "by": by, "received_at": NOW, "status_before": "refused"}
     return {"status": "appealed", "appeal": {**appeal, "state": state, **more}}
@@ -26,15 +28,21 @@ def _appealed(state: str, **more: Any) -> dict[str, Any]:
     ("case", "said"),
     [
         ({"status": "appealed"}, "next.operator.appealed"),
-        (_appealed("in_time"), "next.operator.appealed"),
-        (_appealed("in_time", prepared_at=NOW), "appeals.to_send"),
-        (_appealed("sent_on", prepared_at=NOW), "appeals.awaited"),
+        (appealed("in_time"), "next.operator.appealed"),
+        (appealed("in_time", prepared_at=NOW), "appeals.to_send"),
+        (appealed("sent_on", prepared_at=NOW), "appeals.awaited"),
         (
-            _appealed("sent_on", prepared_at=NOW, settled_at=NOW) | {"status": "refused"},
+            appealed("sent_on", prepared_at=NOW, settled_at=NOW) | {"status": "refused"},
             "next.operator.refused",
         ),
         ({"status": "approved", "waiting_on": "firm"}, "work.mend_staff"),
         ({"status": "approved"}, "work.look_again_staff"),
+        (TO_PROPOSE, "workbench.add_document"),
+        (TO_PROPOSE | {"proposal": DECISION}, "next.yours.propose_decision"),
+        (
+            appealed("in_time") | {"actions": [{"name": "prepare_appeal", "enabled": True}]},
+            "next.yours.prepare_appeal",
+        ),
         ({"status": "approved", "question": True}, "next.operator.approved"),
         (
             {"status": "information_requested", "waiting_on": "firm"},

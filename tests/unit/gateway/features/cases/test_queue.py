@@ -17,7 +17,7 @@ from services.cases.contract.operations.queue import (
     GetQueueCounts,
     GetQueueOptions,
 )
-from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.types.case import CasePage
 from services.cases.contract.types.handovers import Handover, Handovers
 from services.cases.contract.types.queue import QueueColumns, QueueCounts, QueueOptions
@@ -181,3 +181,27 @@ async def test_preview_offers_the_enabled_action_for_the_version_shown(
     assert 'value="accept"' in part
     assert 'value="approve"' not in part
     assert bus.of(ListCases) == []
+
+
+@pytest.mark.parametrize(
+    ("roles", "path", "cases"),
+    [
+        (("caseworker", "approver"), "/", 1),
+        (("caseworker", "approver"), "/?vis=godkjenning", 0),
+        (("approver",), "/", 0),
+    ],
+)
+async def test_an_approver_otherwise_stays_on_the_proposals(staff_client, bus, roles, path, cases):
+    log_in(bus, *roles)
+    bus.answer(ListCases, CasePage(items=[show_case(bus)] * cases))
+    await staff_client.get(path, headers=SIGNED)
+    assert [each.request.status for each in bus.of(ListCases)] == [["awaiting_approval"]]
+
+
+async def test_the_preview_stays_on_a_case_that_was_only_taken(staff_client, bus):
+    log_in(bus, "caseworker")
+    bus.answer(AssignCases, Handovers(items=[Handover(case_id="case-1", outcome="given")]))
+    form = {"do": "take", "case_ids": "case-1", "previewed": "case-1"}
+    page = await staff_client.post("/", data=form, headers=SIGNED)
+    assert page.status_code == 200
+    assert {each.request.case_id for each in bus.of(GetCase)} == {"case-1"}

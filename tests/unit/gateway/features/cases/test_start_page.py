@@ -3,26 +3,28 @@
 from __future__ import annotations
 
 import re
-from datetime import date
+from datetime import date, timedelta
 from html import unescape
 
 import pytest
 from httpx import AsyncClient
 
-from gateway.features.cases.contractor.start_page import jobs_of
+from gateway.features.cases.contractor.start_page import Job, jobs_of
+from gateway.ui.releases import releases
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.firm_requests import ListFirmRequests
 from services.cases.contract.operations.overview import GetOverview
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.calendar import Calendar
 from services.cases.contract.types.case import CasePage
-from services.cases.contract.types.firm_requests import FirmRequests
+from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView
 from services.cases.contract.types.overview import Overview
 from services.cases.contract.types.pages import StartPageContent
 from services.chassis import clock
 from services.chassis.norway import end_of_day
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS
+from tests.unit.gateway.features.calendar.test_calendar_feed import entry as calendar_entry
 from tests.unit.gateway.features.cases.test_case_file import AT, row
 from tests.unit.gateway.people import KARI, by_cookie
 
@@ -137,3 +139,55 @@ async def test_only_requests_that_wait_for_the_firm_are_counted(
     assert "Forespørsler (1)" in page
     update = await client.get("/saker", headers={**by_cookie("kari"), "HX-Request": "true"})
     assert "Forespørsler (1)" in update.text
+
+
+@pytest.mark.parametrize(("days", "is_announced"), [(29, True), (30, False)])
+async def test_a_release_is_announced_for_30_days(client, monkeypatch, days, is_announced):
+    newest = releases()[0]
+    monkeypatch.setattr(clock, "today", lambda: newest.day + timedelta(days=days))
+    assert (newest.title.nb in unescape(await opened(client, "/saker"))) == is_announced
+
+
+async def test_the_calendar_links_to_the_adjacent_weeks(client, bus):
+    bus.answer(GetCalendar, Calendar(items=[]))
+    weeks = re.findall(r"uke=([\d-]+)", await opened(client, "/kalender?uke=2026-09-09"))
+    assert {"2026-08-31", "2026-09-14"} <= set(weeks)
+
+
+@pytest.mark.parametrize(
+    ("tasks", "visits", "href"),
+    [(["work"], 1, "/bestillinger/o1"), (["deficiency"], 1, "/saker/c1"), (None, 2, "/saker/c1")],
+)
+def test_a_row_opens_its_only_visit_unless_the_case_has_a_task(tasks, visits, href):
+    case = tasks and row("x").model_copy(update={"case_id": "c1", "tasks": tasks})
+    assert Job(case, [calendar_entry()] * visits).href == href
+
+
+def test_only_a_task_that_is_due_by_tonight_precedes_todays_obligations():
+    days = {"tomorrow": date(2026, 9, 13), "tonight": SATURDAY}
+    tasks = [
+        row(x).model_copy(update={"case_id": x, "due_at": end_of_day(day)})
+        for x, day in days.items()
+    ]
+    overview = Overview(ours=0, theirs=0, drafts=0, unread=0, next=tasks)
+    content = StartPageContent(
+        overview=overview, today=[calendar_entry(kind="duty")], usual_types={"items": []}
+    )
+    assert [job.href for job in jobs_of(content)] == [
+        "/saker/tonight",
+        "/saker/c1/plikter/o1",
+        "/saker/tomorrow",
+    ]
+
+
+async def test_a_firms_own_takeover_request_is_not_counted_as_one_to_answer(client, bus):
+    requests = [
+        FirmRequestView.model_construct(
+            kind="takeover", state="waiting", case_id=each, applicant=None
+        )
+        for each in ("c1", None)
+    ]
+    bus.answer(ListFirmRequests, FirmRequests(items=requests))
+    assert re.findall(
+        r'href="/foresporsler"[^>]*>[^<]*\((\d)\)', await opened(client, "/saker")
+    ) == ["1"]

@@ -54,3 +54,27 @@ async def test_phrases_are_saved_only_after_their_matches_were_shown(
     assert bus.of(RedactDocument) == []
     await save("O'Tveit\r\n", reviewed)
     assert len(bus.of(RedactDocument)) == 1
+
+
+@pytest.mark.parametrize(
+    ("media_type", "pages", "is_offered"),
+    [("application/pdf", 100, True), ("application/pdf", 101, False), ("image/png", 1, False)],
+)
+async def test_only_a_pdf_of_up_to_100_pages_is_redacted(
+    as_staff, bus, media_type, pages, is_offered
+):
+    bus.answer(
+        GetDocument, shielded(1).model_copy(update={"pages": pages, "media_type": media_type})
+    )
+    page = await as_staff.get("/saker/case-1/dokumenter/document-1/sladd")
+    assert ('name="phrases"' in page.text, page.is_client_error) == (is_offered, not is_offered)
+
+
+@pytest.mark.parametrize(
+    ("request_id", "start"), [("r1", "/innsyn/r1"), ("../start", "/saker/case-1")]
+)
+async def test_saving_returns_to_a_well_formed_access_request(as_staff, bus, request_id, start):
+    bus.answer(RedactDocument, shielded(1))
+    path = f"/saker/case-1/dokumenter/document-1/sladd?innsyn={request_id}"
+    saved = await as_staff.post(path, data={"title": "Klage", "areas": "1"})
+    assert saved.headers["location"].startswith(start)

@@ -6,14 +6,17 @@ import pytest
 
 from gateway.platform.texts import texts
 from gateway.settings import TileService
+from gateway.ui.form_answers import answer_of
 from gateway.ui.form_fields import answers_from_other_steps, shown_fields
 from gateway.ui.rendering import environment
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
 from services.cases.catalogue.form_check import condition_holds
+from services.cases.contract.types.catalogue import FieldView
 from services.chassis import clock
 from services.chassis.i18n import LANGUAGES, Language
 from tests.support.case_forms import Choose, complete, first
+from tests.unit.gateway.cases import WORDS
 
 TYPES = [CaseType(source) for source in read_types()]
 FORM = environment("nb", has_sms=True).from_string(
@@ -89,3 +92,11 @@ def test_kind_of_work_decides_the_questions_about_parties() -> None:
     parties = next(step for step in rorm.view(clock.now()).steps if step.key == "parties")
     fields = {"work_kind": "repair", "closes_public_line": False, "owner_kind": "person"}
     assert answers_from_other_steps(parties, fields) == {"work_kind": ["repair"]}
+
+
+@pytest.mark.parametrize(
+    ("value", "unit", "shown"), [(1987, "", "1987"), (1987, "m", 1987), (10_000, "", 10_000)]
+)
+def test_only_a_possible_year_is_exempt_from_number_formatting(value, unit, shown):
+    view = FieldView(name="built", type="number", label=WORDS, whole=True, unit=unit)
+    assert answer_of(view, value, {}).value == shown

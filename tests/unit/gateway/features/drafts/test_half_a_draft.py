@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
+from gateway.features.drafts.step_files import drop_file
+from gateway.features.drafts.step_page import numbers_first
 from gateway.ui.form_fields import show_field
 from services.cases.contract.operations.drafts import CheckCase, SaveForm
 from services.cases.contract.types.catalogue import FieldView
@@ -99,3 +101,40 @@ def test_a_number_that_may_have_thousands_is_shown_as_it_was_typed() -> None:
     view = FieldView(name="reading", type="number", label=WORDS)
     shown = [show_field(view, {"reading": each}, {}, None).value for each in ("1.050", 1.05, 0)]
     assert shown == ["1.050", "1,05", "0"]
+
+
+def test_an_organisation_number_moves_in_front_of_its_own_name_only():
+    kinds = {"owner_name": "text", "owner_orgnr": "orgnr", "why": "text", "payer_orgnr": "orgnr"}
+    fields = [
+        show_field(FieldView(name=x, type=kind, label=WORDS), {}, {}, None)
+        for x, kind in kinds.items()
+    ]
+    assert [each.view.name for each in numbers_first(fields)] == [
+        "owner_orgnr",
+        "owner_name",
+        "why",
+        "payer_orgnr",
+    ]
+
+
+def test_dropping_a_file_leaves_the_other_answers():
+    values = {"plans": ["a", "b"], "why": "Brudd"}
+    for button in ("drop:plans:a", "drop:why:a", "drop:unknown:a"):
+        drop_file(values, button)
+    assert values == {"plans": ["b"], "why": "Brudd"}
+
+
+@pytest.mark.parametrize(("prefilled", "is_folded"), [(["a"], False), (["a", "b"], True)])
+async def test_prefilled_answers_are_folded_only_if_there_are_several(
+    as_firm, bus, prefilled, is_folded
+):
+    fields = [FieldView(name=name, type="text", label=WORDS) for name in "ab"]
+    show_case(
+        bus,
+        fields=fields,
+        status="draft",
+        values={"a": "1", "b": "2"},
+        origin={"prefilled": prefilled},
+    )
+    before = (await as_firm.get(STEP)).text.partition('name="a"')[0]
+    assert (before.count("<details") > before.count("</details")) == is_folded

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.drafts import CheckCase, SaveForm, SubmitCase
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.forms import AnswerWarning, CheckView
@@ -70,3 +71,20 @@ async def test_prefill_note_needs_a_prefilled_field_on_the_step(
     open_draft(bus, prefilled=prefilled)
     page = await client.get(STEP, headers=HEADERS)
     assert ("Noen felt er fylt inn" in page.text) == noted
+
+
+@pytest.mark.parametrize(
+    ("code", "has_focus"), [("WarningsUnconfirmed", True), ("FirmNotApproved", False)]
+)
+async def test_warnings_get_the_focus_only_if_they_stopped_the_submission(
+    as_firm, bus, code, has_focus
+):
+    warning = {"field": "why", "code": "far_away", "step": "form", "value": "12", "key": "k"}
+    show_case(bus, fields=[FieldView(name="why", type="text", label=WORDS)], status="draft")
+    bus.answer(
+        CheckCase, CheckView(complete=True, problems=[], steps_complete=[], warnings=[warning])
+    )
+    bus.answer(SubmitCase, RemoteRefusal(code, "invalid"))
+    assert (
+        'id="sjekk" role="alert"' in (await as_firm.post("/saker/case-1/send-inn")).text
+    ) == has_focus

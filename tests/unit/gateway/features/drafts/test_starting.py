@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 
 import pytest
 from httpx import AsyncClient
@@ -10,7 +11,7 @@ from httpx import AsyncClient
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
+from services.cases.contract.operations.catalogue import FindOldForm, GetCaseType, ListCaseTypes
 from services.cases.contract.operations.drafts import SaveForm
 from services.cases.contract.operations.overview import ListUsualTypes
 from services.cases.contract.types.catalogue import Catalogue, FieldView
@@ -34,6 +35,7 @@ async def test_new_case_lists_what_the_firm_can_start_usual_types_first(
         "OTHER": {},
         "USUAL": {},
         "CLOSED": {"open": False},
+        "ENDED": {"open": False, "opens_at": clock.now() - timedelta(days=1)},
         "CONSULTANTS": {"professions": ["konsulent"]},
     }
     summary = NOTICE.summary(clock.now(), None)
@@ -63,3 +65,21 @@ async def test_every_refused_file_is_named(client: AsyncClient, bus: Bus) -> Non
         r'<li><a href="#f-other">Melding: (\S+) ble ikke tatt med', compact(answer.text)
     )
     assert listed == ["kart.exe", "plan.exe"]
+
+
+async def test_an_old_address_leads_to_a_search_only_if_it_is_unknown(client, bus):
+    bus.answer(FindOldForm, RemoteRefusal("NoSuchCaseType", "not_found"))
+    assert (await client.get("/skjema/ny-kum")).headers["location"] == "/katalog?q=ny%20kum"
+    bus.answer(FindOldForm, RemoteRefusal("OutOfService", "unavailable"))
+    assert (await client.get("/skjema/ny-kum")).status_code == 503
+
+
+async def test_the_catalogue_lists_the_users_own_profession_first(as_firm, bus):
+    summary = NOTICE.summary(clock.now(), None)
+    types = [
+        summary.model_copy(update={"code": each, "professions": [each]})
+        for each in ("konsulent", "rorlegger")
+    ]
+    bus.answer(ListCaseTypes, Catalogue(items=types))
+    page = (await as_firm.get("/katalog")).text
+    assert page.index("/katalog/rorlegger") < page.index("/katalog/konsulent")

@@ -10,6 +10,7 @@ from gateway.ui.professions import profession_options
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
 from services.chassis.messages import Nothing
+from services.identity.contract.operations.firms import LookUpFirm
 from services.identity.contract.operations.registration import (
     GetRegistration,
     RegisterFirm,
@@ -17,6 +18,7 @@ from services.identity.contract.operations.registration import (
 )
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.registration import RegistrationReceipt
+from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.contract.types.trades import ListedProfession, Trades
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_cookie
@@ -98,3 +100,10 @@ async def test_suspended_firm_is_not_shown_as_awaiting_approval(
     page = (await client.get("/saker", headers=by_cookie("kari"))).text
     assert "Foretaket kan ikke sende inn nå" in page
     assert '<a href="/foretaket">Se status</a>' in page
+
+
+async def test_a_lookup_without_a_match_leaves_the_typed_name(client, bus):
+    bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
+    bus.answer(LookUpFirm, RegistryAnswer(source="enhetsregisteret", found=False))
+    form = {"go": "lookup", "orgnr": "311153056", "firm.name": "Nystartet AS"}
+    assert 'value="Nystartet AS"' in (await client.post("/registrer", data=form)).text

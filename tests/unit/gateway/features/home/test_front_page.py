@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import timedelta
 
 import pytest
 from httpx import AsyncClient
@@ -61,3 +62,12 @@ async def test_requests_during_a_refresh_all_get_the_new_value() -> None:
     assert await asyncio.gather(known.get(), known.get()) == ["Alt i orden"] * 2
     known.expire()
     assert await asyncio.gather(known.get(), known.get()) == ["Kok vannet"] * 2
+
+
+@pytest.mark.parametrize(("days", "is_shown"), [(364, True), (365, False)])
+async def test_an_article_leaves_the_front_page_after_a_year(
+    client, bus, set_clock, days, is_shown
+):
+    bus.answer(ListNews, news := post("Ny VA-norm"))
+    set_clock(news.items[0].published_at + timedelta(days=days))
+    assert ("Ny VA-norm" in (await client.get("/")).text) == is_shown

@@ -9,6 +9,7 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.features.imports import file_import
+from gateway.platform.rpc import RemoteRefusal
 from services.chassis.messages import Actor
 from services.identity.contract.operations.firm_import import ImportFirms
 from services.identity.contract.operations.user_import import ImportUsers
@@ -60,3 +61,15 @@ async def test_oversized_file_is_refused_with_a_message(
     refused = await staff_client.post("/foretak/import", headers=by_cookie("staff"), files=file)
     assert (refused.status_code, bus.of(ImportFirms)) == (413, [])
     assert "for stort" in refused.text
+
+
+@pytest.mark.parametrize("path", ["imports/file", "meters/import"])
+async def test_an_empty_file_is_reported_as_missing(as_staff, path):
+    [error] = (await as_staff.post(f"/api/v1/operator/{path}")).json()["errors"]
+    assert (error["field"], error["code"]) == ("file", "missing")
+
+
+async def test_an_outage_is_not_blamed_on_the_file(as_staff, bus):
+    bus.answer(ImportFirms, RemoteRefusal("OutOfService", "unavailable"))
+    answer = await as_staff.post("/api/v1/operator/firms/import", content=b"orgnr;navn")
+    assert answer.json()["code"] == "OutOfService"

@@ -11,6 +11,7 @@ from httpx import AsyncClient
 
 from gateway.platform.rpc import ServiceUnavailable
 from gateway.ui.manual.shipped import fingerprint
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.documents.contract.manual import PrintedManual
@@ -157,3 +158,37 @@ async def test_pdf_is_cached_by_content_and_filtered_by_role(
     }
     assert written["Våre"] == "Les."
     assert "Saksbehandling" not in written, "it is no editor's work"
+
+
+async def test_a_shipped_chapter_can_be_rewritten_for_the_first_time(as_staff, bus):
+    bus.deliver(ManualChanged(slug="gebyrer", number=1, dropped=False), utility="vestvik")
+    await as_staff.post(
+        "/hjelpesider/kom-i-gang",
+        data={"title.nb": "Velkommen", "text.nb": "Ring Kari.", "seen": ""},
+    )
+    assert [each.request.slug for each in bus.of(WriteManualChapter)] == ["kom-i-gang"]
+
+
+async def test_a_chapter_in_an_unknown_part_is_listed_once_and_found(client, as_staff, bus):
+    bus.answer(
+        ListManualChapters,
+        ManualChapters(items=[own("kaien", "Kaien", "Festeavgift.", part="gone")]),
+    )
+    for query in ("", "festeavgift"):
+        rows = (await client.get(f"/api/v1/manual?q={query}")).json()["items"]
+        assert [each["heading"] for each in rows if each["slug"] == "kaien"] == [""]
+    assert (await as_staff.get("/hjelpesider/kaien")).status_code == 200
+
+
+async def test_the_staff_manual_does_not_depend_on_the_catalogue(as_staff, bus):
+    assert ((await as_staff.get("/hjelp")).status_code, bus.of(ListCaseTypes)) == (200, [])
+
+
+async def test_a_number_sign_without_a_space_starts_no_section(client, bus):
+    bus.answer(
+        ListManualChapters,
+        ManualChapters(items=[own("kaien", "Kaien", "# Pris\n\n#1 er festeavgift.")]),
+    )
+    assert (await client.get("/api/v1/manual?q=festeavgift")).json()["items"][0][
+        "heading"
+    ] == "Pris"

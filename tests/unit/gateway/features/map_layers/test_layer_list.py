@@ -29,10 +29,17 @@ async def test_a_table_in_the_next_utm_zone_is_questioned(staff_client, bus, eas
         bounds=(5.2, 60.3, east, 60.5),
         updated_at=clock.now(),
     )
-    bus.answer(ListMapLayers, MapLayers(items=[layer]))
+    empty = layer.model_copy(update={"layer_id": "empty", "bounds": None})
+    bus.answer(ListMapLayers, MapLayers(items=[layer, empty]))
     administrator = SIGRID.model_copy(update={"roles": frozenset({"administrator"})})
     bus.open_session("admin", administrator, "operator")
 
     page = await staff_client.get("/kartlag", headers=by_cookie("admin"))
     assert page.status_code == 200
     assert ("km fra vannverket" in page.text) == is_questioned
+
+
+async def test_an_import_needs_a_file(as_staff):
+    form = {"name": "Vann", "kind": "pipes"}
+    answer = await as_staff.post("/api/v1/operator/map-layers/file", data=form)
+    assert [each["code"] for each in answer.json()["errors"]] == ["layer_no_file"]

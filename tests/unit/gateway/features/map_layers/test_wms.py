@@ -15,6 +15,8 @@ from gateway.features.map_layers.wms import client
 from gateway.features.map_layers.wms.protocol import Connection, WmsFailed
 from gateway.features.map_layers.wms.sealing import seal, unseal
 from gateway.settings import InternalTargets
+from services.cases.contract.operations.map_layers import GetCasePictureAccess
+from services.cases.contract.types.map_layers import WmsAccess
 from tests.support.map_layers import Wms, at, exception_report, serving_wms
 
 
@@ -128,3 +130,19 @@ def test_a_picture_in_utm_is_reprojected_and_shows_nothing_outside_the_box(wms, 
 
     assert picture(*at(0, 0), *at(100, 100)).getbbox() == pytest.approx((445, 95, 455, 105), abs=1)
     assert picture(-180, -90, 180, 90).size == picture(100, 0, 101, 1).size == (500, 500)
+
+
+def test_a_map_must_be_a_picture_of_the_requested_size(wms):
+    Image.new("RGBA", (1, 1)).save(dot := io.BytesIO(), "PNG")
+    for system, body in (("EPSG:4326", b"<html>Logg inn</html>"), ("EPSG:25832", dot.getvalue())):
+        wms.system, wms.canned = system, None
+        connection, allowed = connect(wms), InternalTargets(utility=(wms.origin,))
+        wms.canned = (200, body)
+        with pytest.raises(WmsFailed, match="wms_not_wms"):
+            asyncio.run(client.get_picture(connection, allowed, (5, 60, 6, 61), (20, 10)))
+
+
+@pytest.mark.anyio
+async def test_a_firm_gets_no_picture_without_a_permitted_area(as_firm, bus):
+    bus.answer(GetCasePictureAccess, WmsAccess(connection=""))
+    assert (await as_firm.get("/api/v1/cases/c1/pipes/vann/0")).json()["code"] == "MapLayerNotFound"

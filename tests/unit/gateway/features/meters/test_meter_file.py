@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import io
 from datetime import date
+from zipfile import ZipFile
 
 import openpyxl
 import pytest
 
+from gateway.features.meters.downloads import swaps_as_workbook
 from gateway.features.meters.meter_file import read_meter_file
+from services.cases.contract.types.meters import MeterSwapView
 from services.cases.meters.rows import RowReader
 from services.cases.meters.rules import street_of
 from services.chassis.messages import InvalidRequest
@@ -180,3 +183,22 @@ def test_last_years_reading_does_not_get_this_years_date(dates):
         (900, date(2025, 12, 1)),
         (950, date(2026, 12, 1)),
     ]
+
+
+@pytest.mark.parametrize(("new_number", "is_swap"), [("7701", True), ("", False)])
+@pytest.mark.anyio
+async def test_a_removal_is_not_exported_as_a_swap(new_number, is_swap):
+    swap = MeterSwapView(
+        swap_id="s1",
+        reverses=None,
+        case_number="2026/1",
+        done_on=date(2026, 3, 2),
+        property={"kommunenr": "4601", "gnr": 1, "bnr": 1},
+        old_number="7700",
+        old_reading=1,
+        new_number=new_number,
+        new_reading=None,
+        size="",
+    )
+    with ZipFile(io.BytesIO((await swaps_as_workbook([swap], "x", "nb")).body)) as book:
+        assert any(b">Bytte<" in book.read(part) for part in book.namelist()) == is_swap

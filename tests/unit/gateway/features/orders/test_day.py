@@ -8,6 +8,9 @@ from datetime import timedelta
 import pytest
 from httpx import AsyncClient
 
+from gateway.features.orders.contacts import route_url
+from gateway.features.orders.notices import drafts_from_orders
+from gateway.features.orders.operator.orders import all_orders
 from services.cases.contract.operations.order_rules import GetOrderRules
 from services.cases.contract.operations.orders import CompleteOrder, GetOrder, ListOrders
 from services.cases.contract.operations.zones import ListZones
@@ -18,9 +21,13 @@ from services.chassis import clock
 from services.chassis.messages import FieldError, InvalidRequest
 from services.identity.contract.operations.firms import GetContact
 from services.identity.contract.types.firms import FirmContact
+from services.notify.contract.operations.public_notices import ListPublicNotices
+from services.notify.contract.types.public_notices import NoticeDesk, PublicNotices
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.features.orders.test_order_pages import KINDS, order
+from tests.unit.gateway.features.public_notices.test_public_notices import notice
 from tests.unit.gateway.people import SIGRID, by_cookie
+from tests.unit.gateway.platform.test_streams import caller_of
 
 pytestmark = pytest.mark.anyio
 ZONE = by_cookie("zone")
@@ -116,3 +123,24 @@ async def test_early_completion_asks_for_confirmation(staff_client: AsyncClient,
     await staff_client.post("/bestillinger/B-1/complete", data={"sure": "yes"}, headers=ZONE)
     sent = [(each.request.check_time, each.request.sure) for each in bus.of(CompleteOrder)]
     assert sent == [(True, False), (True, True)]
+
+
+async def test_at_most_500_orders_are_fetched(app, bus):
+    pages = [Orders(items=[order()] * 100, next=cursor) for cursor in (*"abcde", None)]
+    bus.answer(ListOrders, lambda _: pages.pop(0))
+    assert len(await all_orders(await caller_of(app.state.gateway, bus, SIGRID))) == 500
+
+
+async def test_only_draft_notices_about_orders_are_listed(app, bus):
+    drafts = [
+        notice("1", "Stengt").model_copy(update={"desk": NoticeDesk.model_construct(order_id=each)})
+        for each in ("B-1", None)
+    ]
+    bus.answer(ListPublicNotices, PublicNotices(items=drafts))
+    operator = SIGRID.model_copy(update={"roles": frozenset({"zone_operator"})})
+    assert await drafts_from_orders(await caller_of(app.state.gateway, bus, operator)) == drafts[:1]
+
+
+@pytest.mark.parametrize(("lon", "destination"), [(5.32, "60.39%2C5.32"), (None, "Sted+B-1")])
+def test_directions_lead_to_a_whole_position_or_else_to_the_address(lon, destination):
+    assert route_url(order(lat=60.39, lon=lon)).endswith(f"destination={destination}")

@@ -13,7 +13,7 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.completion import DeliverCompletion
-from services.cases.contract.operations.order_rules import GetOrderRules
+from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.operations.orders import (
     CancelOrder,
     ChangeOrder,
@@ -331,3 +331,11 @@ async def test_inspection_result_is_shown_on_the_order_and_the_case(
     assert "Ikke i orden" in page
     assert fields["reason"] in page
     assert "4. september 2026 kl. 10:00" in page, "when somebody came, not when it was planned"
+
+
+async def test_a_crew_needs_a_zone_a_code_and_a_name(as_staff, bus):
+    bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=[]))
+    refused = await as_staff.post("/bestillinger/regler", data={"crews": "nord, lag1"})
+    assert "Skriv sone, kode og navn på hver linje" in refused.text
+    await as_staff.post("/bestillinger/regler", data={"crews": "nord, lag1, Lag 1", "seen": "1"})
+    assert bus.of(SetOrderRules)[0].request.crews == [Crew(zone="nord", code="lag1", name="Lag 1")]

@@ -8,7 +8,9 @@ from datetime import date, datetime, time, timedelta
 import pytest
 from httpx import AsyncClient
 
+from gateway.features.orders.turn_on import following_turn_on, preceding_shut_off
 from gateway.platform.rpc import RemoteRefusal
+from gateway.ui.agenda import in_pairs
 from services.cases.contract.operations.order_rules import GetOrderRules
 from services.cases.contract.operations.orders import GetOrder, ListOrderDays, PlaceOrder
 from services.cases.contract.types.orders import FreeWindow, OrderDay, OrderDays, OrderRules
@@ -72,3 +74,60 @@ async def test_confirmation_shows_the_turn_on(client: AsyncClient, bus: Bus) -> 
     assert re.findall(r'href="/bestillinger/(B-[13])"><time datetime="([^"]+)', page) == [
         ("B-3", str(WEDNESDAY))
     ]
+
+
+async def test_a_user_without_a_mobile_is_suggested_by_name(as_firm, bus):
+    bus.answer(GetApplicant, Applicant(mobile=None))
+    assert re.search(
+        r'name="on_site" type="text" value="Kari Rør ?"', (await as_firm.get(FORM)).text
+    )
+
+
+async def test_no_other_days_are_looked_up_when_it_is_too_late_to_change(as_firm, bus):
+    bus.answer(GetOrder, order(actions=[{"name": "change", "enabled": False}]))
+    assert ((await as_firm.get("/bestillinger/B-1")).status_code, bus.of(ListOrderDays)) == (
+        200,
+        [],
+    )
+
+
+def logged(hour, kind, status="planned", day=MONDAY):
+    """Build an order whose only log entry is at this hour."""
+    entry = {
+        "at": datetime(2026, 9, 1, hour, tzinfo=OSLO),
+        "action": "place",
+        "status": status,
+        "by": "Kari",
+    }
+    return order(f"{kind}-{hour}", day, kind=kind, status=status, log=[entry])
+
+
+def test_a_shut_off_ends_with_a_completed_turn_on_only_if_it_was_carried_out():
+    off, planned, done = (
+        logged(8, "shut_off", "done"),
+        logged(9, "turn_on"),
+        logged(10, "turn_on", "done"),
+    )
+    assert following_turn_on(off, [off, planned, done]) == done
+    coming = logged(8, "shut_off")
+    assert following_turn_on(coming, [coming, done, planned]) == planned
+
+
+@pytest.mark.parametrize(("day", "is_shared"), [(MONDAY, True), (TUESDAY, False)])
+def test_shut_offs_share_a_turn_on_only_on_the_same_day(day, is_shared):
+    first, second, on = (
+        logged(8, "shut_off"),
+        logged(9, "shut_off", day=day),
+        logged(9, "turn_on", day=day),
+    )
+    assert (following_turn_on(first, [first, second, on]) == on) == is_shared
+
+
+def test_each_turn_on_belongs_to_its_own_shut_off():
+    orders = [logged(hour, kind) for hour in (8, 9) for kind in ("shut_off", "turn_on")]
+    assert [preceding_shut_off(each, orders) for each in orders[1::2]] == orders[::2]
+
+
+def test_a_turn_on_without_a_time_is_confirmed_separately():
+    off, on = order(status="sent"), order("B-2", kind="turn_on", status="sent", window=None)
+    assert in_pairs([off, on]) == [(off, None), (on, None)]

@@ -182,3 +182,18 @@ async def test_a_malformed_key_is_refused(staff_client: AsyncClient, bus: Bus, k
     assert (await staff_client.get(f"/eiendommer/{key}", headers=headers)).status_code == 404
     answer = await staff_client.get(f"/api/v1/operator/properties/{key}", headers=headers)
     assert [error["field"] for error in answer.json()["errors"]] == ["key"]
+
+
+async def test_a_served_property_without_cases_has_its_incidents(as_staff, bus):
+    bus.answer(GetPropertyHistory, HISTORY.model_copy(update={"cases": []}))
+    bus.answer(ListPropertyIncidents, INCIDENTS)
+    view = (await as_staff.get(API)).json()
+    assert (len(view["incidents"]), view["unavailable"]) == (1, [])
+
+
+async def test_work_without_a_reported_start_is_still_completed(as_staff, bus):
+    bus.answer(
+        GetPropertyHistory,
+        PropertyHistory(**dict(HISTORY) | {"cases": [CASE | {"started_at": None}]}),
+    )
+    assert "completed" in [each["kind"] for each in (await as_staff.get(API)).json()["timeline"]]

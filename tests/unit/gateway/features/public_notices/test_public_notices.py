@@ -95,3 +95,14 @@ async def test_corrected_notice_is_marked_below_its_correction(
     assert area["coordinates"] == [[[5, 60], [6, 60], [6, 61], [5, 60]]]
     await client.get("/api/v1/public-notices/2/map?utility=vestvik")
     assert bus.of(GetPublicNotice)[-1].request.utility == "vestvik"
+
+
+async def test_a_published_notice_cannot_be_edited(as_staff, bus):
+    bus.answer(GetPublicNotice, PublicNotices(items=[notice("1", "Kok vannet")]))
+    assert (await as_staff.get("/driftsmeldinger/1/endre")).status_code == 404
+
+
+async def test_an_unreadable_area_is_explained(as_staff):
+    form = {"kind": "boil_water", "area": "Storgata", "shapes": "ved skolen"}
+    page = await as_staff.post("/driftsmeldinger/ny", data=form)
+    assert "En linje har minst to punkter, et område minst tre." in page.text

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient, Response
 
+from gateway.platform.addresses.models import AddressAnswer
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_type
@@ -26,10 +27,12 @@ from services.cases.contract.types.drafts import PrefilledAnswers
 from services.cases.contract.types.forms import CheckView
 from services.cases.fees.rules import with_vat
 from services.chassis import clock
+from services.documents.contract.operations import StartUpload
 from tests.support.documentation import example
 from tests.support.markup import compact
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
+from tests.unit.gateway.emergency.test_emergency_reports import hit
 from tests.unit.gateway.people import KARI, by_cookie
 
 pytestmark = pytest.mark.anyio
@@ -177,3 +180,69 @@ async def test_a_scanned_number_is_required_on_the_one_page(client, bus):
 
     assert 'id="f-valve_number-wrong"' in answer.text
     assert not bus.of(SubmitCase)
+
+
+PHOTO = {"photos.files.valve_number": ("ventil.exe", b"MZ")}
+
+
+async def test_an_outage_during_an_upload_leaves_the_form_to_be_sent_again(as_firm, bus):
+    bus.answer(StartUpload, RemoteRefusal("OutOfService", "unavailable"))
+    bus.answer(CheckCase, CheckView(complete=False, problems=[], steps_complete=[]))
+    answer = await as_firm.post(PATH, data=FORM | {"valve_number": ""}, files=PHOTO)
+    assert (answer.status_code, bus.of(SaveForm)) == (503, [])
+    assert 'id="f-valve_number-wrong"' not in answer.text
+
+
+async def test_a_refused_file_is_named_although_answers_are_missing_or_outdated(as_firm, bus):
+    text = example("case-types.md", "yaml").replace("m²", "dekar").replace("1001", "900")
+    old, new = CaseType(read_type(text)).view(clock.now()), RAIN_GARDEN.view(clock.now())
+    bus.answer(GetCaseType, lambda asked: old if asked.version == 900 else new)
+    bus.answer(StartUpload, RemoteRefusal("FileTypeNotAllowed", "invalid"))
+    form = FORM | {"valve_number": "", "type_version": "900"}
+    assert ".exe: " in (await as_firm.post(PATH, data=form, files=PHOTO)).text
+
+
+@pytest.mark.parametrize(
+    ("accuracy", "address"),
+    [("25", "Kaien 2"), ("26", None), ("9" * 400, None)],
+    ids=["near", "vague", "absurd"],
+)
+async def test_a_position_gets_an_address_that_is_surely_within_30_metres(
+    as_firm, bus, register, accuracy, address
+):
+    register.return_value = AddressAnswer(source="kartverket", items=[hit("Kaien 2", 5)])
+    form = {name: value for name, value in FORM.items() if not name.startswith("properties")}
+    await as_firm.post(
+        PATH, data=form | {"properties.0.position": "60.3931, 5.3277", "accuracy": accuracy}
+    )
+    assert bus.of(SaveForm)[0].request.values["properties"][0].get("address") == address
+
+
+async def test_an_empty_optional_answer_is_folded_away(as_firm, bus):
+    bus.answer(GetPrefilledAnswers, PrefilledAnswers(values={}))
+    assert (
+        'name="own_reference"'
+        in (await as_firm.get(PATH)).text.partition("Dette melder du også")[2]
+    )
+
+
+async def test_a_warning_is_listed_by_its_field_and_is_no_reason_for_refusal(client, bus):
+    warning = {"field": "area", "code": "far_away", "step": "x", "value": "12", "key": "k"}
+    bus.answer(
+        CheckCase, CheckView(complete=True, problems=[], steps_complete=[], warnings=[warning])
+    )
+    bus.answer(SubmitCase, RemoteRefusal("WarningsUnconfirmed", "invalid"))
+    page = (await _post(client)).text
+    assert 'id="f-area-wrong"' in page
+    assert not re.search(r'data-reason="[^"]', page)
+
+
+@pytest.mark.parametrize(("role", "is_offered"), [("applicant", True), ("field_worker", False)])
+async def test_the_receipt_offers_another_form_to_users_who_may_apply(
+    as_firm, bus, draft, role, is_offered
+):
+    bus.open_session("kari", KARI.model_copy(update={"roles": frozenset({role})}))
+    bus.answer(
+        GetCase, draft.model_copy(update={"status": "received", "submitted_at": clock.now()})
+    )
+    assert (PATH in (await as_firm.get("/saker/case-1/kvittering")).text) == is_offered

@@ -32,6 +32,7 @@ async def test_a_firms_description_has_no_staff_operation_and_no_loose_reference
     assert [path for path in firms["paths"] if "/operator/" in path] == []
     assert set(keys["paths"]) < set(firms["paths"])
     assert {"/api/v1/cases", "/api/v1/catalogue"} <= set(keys["paths"])
+    assert "/api/v1/sessions" not in keys["paths"]
     for subset in (firms, keys):
         assert set(references(subset)) == set(subset["components"]["schemas"])
     assert (await client.get(f"{ADDRESS}?for=anyone")).status_code == 404
@@ -96,3 +97,7 @@ async def test_every_code_has_a_cause_and_no_advice_is_stale(app: FastAPI) -> No
     ]
     assert named
     assert set(named) - paths == set()
+
+
+async def test_an_unknown_schema_has_no_page(client):
+    assert (await client.get("/utviklere/typer/Ukjent")).status_code == 404

@@ -12,6 +12,8 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.features.reports.charts import chart_of
+from gateway.features.reports.export import as_csv, section_as_csv
+from gateway.features.reports.report import HandlingTimesReport
 from gateway.features.reports.sections import CHAPTERS
 from gateway.features.reports.tables import Row
 from gateway.platform.formats.spreadsheet import BOM
@@ -191,3 +193,10 @@ async def test_public_catalogue_shows_the_measured_time(client: AsyncClient, bus
         {"cases": 12, "median_days": 0, "p90_days": 9},
         None,
     ]
+
+
+def test_a_practice_has_no_incidents_and_does_not_call_that_an_outage():
+    report = HandlingTimesReport(**dict(REPORT) | {"training": True}, incidents=None)
+    section = next(each for each in SECTIONS.values() if each.group == "incident_month")
+    assert "hendelse" not in as_csv(report, "nb").partition("\n")[2].lower()
+    assert len(section_as_csv(report, section, "nb").splitlines()) == 1

@@ -6,15 +6,19 @@ from datetime import UTC, datetime, time
 
 import pytest
 from httpx import AsyncClient
+from starlette.datastructures import FormData
 
 from gateway.features.seminars.exports import sign_up_file
-from gateway.features.seminars.plan_form import read_programme, write_programme
-from gateway.ui.forms import validate
+from gateway.features.seminars.plan_form import read_plan, read_programme, write_programme
+from gateway.ui.forms import PostedForm, validate
 from services.chassis.messages import InvalidRequest
+from services.notify.contract.operations.seminar_remarks import AnswerRemark, ListRemarks
 from services.notify.contract.operations.seminars import GetSeminar, WriteSeminar
 from services.notify.contract.types.seminars import (
     OwnSignUp,
     ProgrammeItem,
+    Remarks,
+    RemarkView,
     SeminarView,
     SignUpRow,
     SlotView,
@@ -136,3 +140,25 @@ def test_deadline_after_the_seminar_is_reported_with_other_errors() -> None:
         **dict.fromkeys(("title", "about", "venue", "slots"), "missing"),
         "answer_by": "after_the_day",
     }
+
+
+@pytest.mark.parametrize(("button", "status"), [("answer", 422), ("close", 303)])
+async def test_a_question_needs_an_answer_unless_it_is_closed(as_staff, bus, button, status):
+    remark = RemarkView(
+        remark_id="r1",
+        firm="Rør AS",
+        useful=None,
+        text="Når?",
+        answer="",
+        settled_by="",
+        is_public=False,
+    )
+    bus.answer(ListRemarks, Remarks(items=[remark]))
+    bus.answer(AnswerRemark, remark)
+    answer = await as_staff.post("/fagdager/host/innspill/r1", data={"go": button})
+    assert answer.status_code == status
+
+
+@pytest.mark.parametrize(("form", "slots"), [({}, 1), ({"slots.1.professions": "rorlegger"}, 2)])
+def test_empty_sessions_at_the_end_are_dropped_except_the_first(form, slots):
+    assert len(read_plan(PostedForm(FormData(form)))["slots"]) == slots

@@ -14,12 +14,14 @@ from services.cases.contract.types.orders import Orders
 from services.cases.contract.types.queue import QueueCounts
 from services.chassis import clock
 from services.notify.contract.operations.news import ListNews
+from services.notify.contract.operations.seminar_remarks import ListRemarks
 from services.notify.contract.operations.seminars import ListSeminars
 from services.notify.contract.types.news import NewsList
-from services.notify.contract.types.seminars import SeminarList
+from services.notify.contract.types.seminars import Remarks, SeminarList
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.features.orders.test_order_pages import order
 from tests.unit.gateway.features.public_files.test_public_files import post
+from tests.unit.gateway.features.seminars.test_seminars import SEMINAR
 from tests.unit.gateway.people import SIGRID, by_cookie
 
 pytestmark = pytest.mark.anyio
@@ -101,3 +103,14 @@ async def test_page_does_not_wait_for_the_counts(staff_client: AsyncClient, bus:
     page = (await staff_client.get("/administrasjon", headers=log_in(bus, "caseworker"))).text
     assert 'data-menu-count="cases"' in page
     assert bus.of(GetQueueCounts) == []
+
+
+async def test_only_unsettled_questions_from_seminars_are_listed(as_staff, bus):
+    asked = {"firm": "Rør AS", "useful": None, "text": "Når?", "answer": "", "is_public": False}
+    remarks = [
+        asked | {"remark_id": "open", "settled_by": ""},
+        asked | {"remark_id": "done", "settled_by": "Ravn"},
+    ]
+    bus.answer(ListSeminars, SeminarList(items=[SEMINAR]))
+    bus.answer(ListRemarks, Remarks(items=remarks))
+    assert set(re.findall(r"/innspill/(\w+)", (await as_staff.get("/i-dag")).text)) == {"open"}

@@ -1,0 +1,125 @@
+"""The go-live checklist, and the forms that set up a utility."""
+
+from __future__ import annotations
+
+import json
+from datetime import date, timedelta
+from unittest.mock import AsyncMock
+
+import pytest
+
+from gateway.features.administration.small_office import share_all_roles
+from gateway.platform.addresses.kartverket import Kartverket
+from services.cases.contract.operations.freezes import GetNotices
+from services.cases.contract.types.freezes import FreezeWindows
+from services.chassis import clock
+from services.chassis.messages import InvalidRequest
+from services.chassis.objects import LAST_BACKUP
+from services.documents.contract.archive import ArchiveHandover, ArchiveSettingsView, HandoverPage
+from services.documents.contract.operations.archive import GetArchiveSettings, ListHandovers
+from services.identity.contract.operations.invitations import InviteStaff
+from services.identity.contract.operations.staff import ChangeStaffRoles, ListStaff
+from services.identity.contract.operations.trades import ListTrades
+from services.identity.contract.operations.utilities import DescribeUtility, GetLegalNotices
+from services.identity.contract.types.legal_notices import LegalNoticesView
+from services.identity.contract.types.trades import Trades
+from services.identity.contract.types.users import StaffPage, StaffRow
+from services.notify.contract.operations.contacts import ListContacts
+from services.notify.contract.operations.deliveries import CheckChannels
+from services.notify.contract.types.contacts import ContactPoints
+from services.notify.contract.types.deliveries import Channels, ChannelView
+from tests.unit.gateway.people import SIGRID
+from tests.unit.gateway.platform.test_streams import caller_of
+from tests.unit.gateway.utility import show_utility
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.fixture(autouse=True)
+def _correct_clock(monkeypatch):
+    monkeypatch.setattr(Kartverket, "clock_skew", AsyncMock(return_value=0))
+
+
+async def state_of(client, name):
+    points = (await client.get("/api/v1/operator/readiness")).json()["items"]
+    return next(each["state"] for each in points if each["name"] == name)
+
+
+@pytest.mark.parametrize(("minutes", "state"), [(-5, "ready"), (5, "missing")])
+async def test_a_backup_counts_for_36_hours(app, as_staff, minutes, state):
+    at = clock.now() - timedelta(hours=36, minutes=minutes)
+    app.state.gateway.objects.put(LAST_BACKUP, [json.dumps({"at": at.isoformat()}).encode()])
+    assert await state_of(as_staff, "backup") == state
+
+
+@pytest.mark.parametrize(("problem", "state"), [(None, "ready"), ("smtp 535", "missing")])
+async def test_mail_must_not_have_failed_since_it_last_arrived(as_staff, bus, problem, state):
+    mail = ChannelView(channel="email", arrived_at=clock.now(), problem=problem)
+    bus.answer(CheckChannels, Channels(items=[mail]))
+    assert await state_of(as_staff, "email") == state
+
+
+async def test_the_privacy_notice_needs_a_controller_an_officer_and_processors(as_staff, bus):
+    named = {
+        "controller": "Fjordby",
+        "officer_email": "pvo@va.example",
+        "processors": [{"name": "Drift AS", "purpose": "Servere"}],
+    }
+    for lacking in (None, *named):
+        bus.answer(
+            GetLegalNotices, LegalNoticesView(**{x: named[x] for x in named if x != lacking})
+        )
+        assert await state_of(as_staff, "privacy") == ("missing" if lacking else "ready")
+
+
+@pytest.mark.parametrize(("refused", "state"), [(0, "ready"), (1, "missing")])
+async def test_the_archive_must_have_refused_nothing(as_staff, bus, refused, state):
+    entries = [ArchiveHandover.model_construct(state="refused")] * refused
+    bus.answer(GetArchiveSettings, ArchiveSettingsView.model_construct(since=date(2026, 1, 1)))
+    bus.answer(ListHandovers, HandoverPage(counts={}, items=entries))
+    assert await state_of(as_staff, "archive") == state
+
+
+async def test_the_colleague_in_a_small_office_is_someone_else(app, bus):
+    own = StaffRow.model_construct(person_id="sigrid", email="Sigrid@va.example", roles=[])
+    bus.answer(ListStaff, StaffPage(items=[own], next=None))
+    caller = await caller_of(app.state.gateway, bus, SIGRID)
+    with pytest.raises(InvalidRequest) as refused:
+        await share_all_roles(caller, InviteStaff(email="sigrid@va.example", roles=["approver"]))
+    assert refused.value.errors[0].code == "own_address"
+    assert not bus.of(ChangeStaffRoles)
+
+
+async def test_a_utility_offers_at_least_one_profession(as_staff, bus):
+    show_utility(bus)
+    bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
+    page = await as_staff.post("/oppsett/fagomrader", data={"seen": "1"})
+    assert (page.status_code, bus.of(DescribeUtility)) == (422, [])
+
+
+@pytest.mark.parametrize(("opens_in_days", "is_guided"), [(1, True), (-1, False)])
+async def test_the_first_missing_step_has_its_form_until_the_portal_opens(
+    as_staff, bus, opens_in_days, is_guided
+):
+    show_utility(bus, guided_opening=True)
+    bus.answer(
+        GetNotices, FreezeWindows(items=[], opens_at=clock.now() + timedelta(days=opens_in_days))
+    )
+    bus.answer(ListContacts, ContactPoints(items=[]))
+    page = (await as_staff.get("/oppsett/klart")).text
+    assert ('action="/oppsett/klart/kontakt"' in page) == is_guided
+    assert ('href="/oppsett/vannverket#brevhode"' in page) != is_guided, "the form covers it"
+    assert 'href="/oppsett/personvern"' in page
+
+
+async def test_three_contact_points_and_one_approver_are_enough(as_staff, bus):
+    points = [
+        {"purpose": each, "name": "Vakt"}
+        for each in ("emergency", "portal_help", "firm_registration")
+    ]
+    bus.answer(ListContacts, ContactPoints(items=points))
+    bus.answer(ListStaff, StaffPage(items=[StaffRow.model_construct()], next=None))
+    states = [
+        await state_of(as_staff, each) for each in ("contacts", "approvers", "administrators")
+    ]
+    assert states == ["ready", "ready", "missing"]

@@ -14,7 +14,12 @@ from gateway.features.administration.own_utility import (
     read_letterhead,
 )
 from gateway.features.administration.readiness import CONTACTS, readiness_of
-from gateway.features.administration.small_office import ROLES, decision_types, share_all_roles
+from gateway.features.administration.small_office import (
+    ROLES,
+    decision_types,
+    find_colleagues,
+    share_all_roles,
+)
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, access_to
 from gateway.platform.session.check import SessionCheck
@@ -117,10 +122,11 @@ async def set_up_small_office(request: Request, caller: Administrator) -> Respon
     values = {"email": form.text("email"), "roles": ROLES, "language": caller.language}
     invitation = validate(InviteStaff, values)
     await require_recent_step_up(caller)
+    colleagues = await find_colleagues(caller, invitation.email)
     await save_module_form(request, caller)
     types = await decision_types(caller) if form.text("alone") else []
     await submit(request, caller, SetRules, seen="", decide_alone=[each.code for each in types])
-    await share_all_roles(with_idempotency_key(caller, form), invitation)
+    await share_all_roles(with_idempotency_key(caller, form), colleagues, invitation)
     gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return redirect(PATH)
 

@@ -8,28 +8,34 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from gateway.features.administration.small_office import share_all_roles
 from gateway.platform.addresses.kartverket import Kartverket
 from services.cases.contract.operations.freezes import GetNotices
+from services.cases.contract.operations.orders import ListOrders
+from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.types.freezes import FreezeWindows
+from services.cases.contract.types.orders import Orders
 from services.chassis import clock
-from services.chassis.messages import InvalidRequest
 from services.chassis.objects import LAST_BACKUP
 from services.documents.contract.archive import ArchiveHandover, ArchiveSettingsView, HandoverPage
 from services.documents.contract.operations.archive import GetArchiveSettings, ListHandovers
-from services.identity.contract.operations.invitations import InviteStaff
-from services.identity.contract.operations.staff import ChangeStaffRoles, ListStaff
+from services.identity.contract.operations.factors import GetFactors
+from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.operations.trades import ListTrades
-from services.identity.contract.operations.utilities import DescribeUtility, GetLegalNotices
+from services.identity.contract.operations.utilities import (
+    DescribeUtility,
+    GetLegalNotices,
+    SetModules,
+)
+from services.identity.contract.types.factors import FactorsView
 from services.identity.contract.types.legal_notices import LegalNoticesView
 from services.identity.contract.types.trades import Trades
 from services.identity.contract.types.users import StaffPage, StaffRow
 from services.notify.contract.operations.contacts import ListContacts
 from services.notify.contract.operations.deliveries import CheckChannels
+from services.notify.contract.operations.incidents import ListIncidents
 from services.notify.contract.types.contacts import ContactPoints
 from services.notify.contract.types.deliveries import Channels, ChannelView
-from tests.unit.gateway.people import SIGRID
-from tests.unit.gateway.platform.test_streams import caller_of
+from services.notify.contract.types.incidents import Incidents
 from tests.unit.gateway.utility import show_utility
 
 pytestmark = pytest.mark.anyio
@@ -80,14 +86,17 @@ async def test_the_archive_must_have_refused_nothing(as_staff, bus, refused, sta
     assert await state_of(as_staff, "archive") == state
 
 
-async def test_the_colleague_in_a_small_office_is_someone_else(app, bus):
+async def test_the_colleague_in_a_small_office_is_someone_else(as_staff, bus):
     own = StaffRow.model_construct(person_id="sigrid", email="Sigrid@va.example", roles=[])
     bus.answer(ListStaff, StaffPage(items=[own], next=None))
-    caller = await caller_of(app.state.gateway, bus, SIGRID)
-    with pytest.raises(InvalidRequest) as refused:
-        await share_all_roles(caller, InviteStaff(email="sigrid@va.example", roles=["approver"]))
-    assert refused.value.errors[0].code == "own_address"
-    assert not bus.of(ChangeStaffRoles)
+    until = clock.now() + timedelta(minutes=5)
+    bus.answer(GetFactors, FactorsView.model_construct(stepped_up_until=until))
+    bus.answer(ListIncidents, Incidents(items=[]))
+    bus.answer(ListOrders, Orders(items=[]))
+    show_utility(bus)
+    form = {"email": "sigrid@va.example", "alone": "yes", "seen": "1"}
+    refused = await as_staff.post("/oppsett/klart/kontor", data=form)
+    assert (refused.status_code, bus.of(SetModules), bus.of(SetRules)) == (422, [], [])
 
 
 async def test_a_utility_offers_at_least_one_profession(as_staff, bus):

@@ -5,15 +5,18 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
+from services.cases.contract.operations.completion import DeliverItem
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.drafts import CheckCase, WithdrawCase
+from services.cases.contract.operations.orders import AcceptOrder, ReportFault
 from services.cases.contract.operations.queue import GetQueueCounts
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.operations.rules import SetRules
+from services.cases.contract.types.case import CaseView
 from services.identity.contract.events.utilities import UtilityConfigured
 from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.fees.test_fees import lines, set_price
-from tests.storage.cases.ordering import ordering
+from tests.storage.cases.ordering import ZONE, ordering
 from tests.storage.cases.people import ADMINISTRATOR, BOTH, FIRM, TRAINING
 
 
@@ -92,3 +95,16 @@ def test_another_utilitys_rule_does_not_make_an_own_proposal_my_turn(driver: Dri
         BOTH,
     )
     assert driver.request(GetQueueCounts(), BOTH).my_turn == 0
+
+
+def test_no_new_inspection_is_awaited_once_it_cannot_be_ordered(
+    driver: Driver, approved: CaseView
+) -> None:
+    order = driver.request(ordering(approved, at=None, kind="inspection"), FIRM)
+    driver.request(AcceptOrder(order_id=order.order_id), ZONE)
+    driver.later(days=4)
+    driver.request(ReportFault(order_id=order.order_id, reason="For lite fall"), ZONE)
+    assert driver.look(approved).waiting_on == "firm"
+    configure(driver, modules_off=["orders"])
+    driver.request(DeliverItem(case_id=approved.case_id, item="trench_photos", text="Rettet"), FIRM)
+    assert driver.look(approved).waiting_on == "nobody"

@@ -84,8 +84,14 @@ def test_first_enabled_rule_for_the_place_applies(town: Driver) -> None:
     assert routed(town.submitted()) == ("sentrum", "sara")
 
 
-def test_zone_chosen_by_a_rule_survives_a_corrected_property(town: Driver) -> None:
-    add(town, to_zone="sentrum")
+@pytest.mark.parametrize(
+    ("rule", "expected"),
+    [({"to_zone": "sentrum"}, "sentrum"), ({"to_caseworker": "signe"}, "nord")],
+)
+def test_corrected_property_changes_the_zone_unless_a_rule_chose_it(
+    town: Driver, rule: dict[str, Any], expected: str
+) -> None:
+    add(town, **rule)
     case_id = town.assigned().case_id
     missing = [MissingItem(code="correct_field", target="properties", text="Feil eiendom")]
     requested = town.request(RequestInformation(case_id=case_id, missing=missing), CASEWORKER)
@@ -95,7 +101,7 @@ def test_zone_chosen_by_a_rule_survives_a_corrected_property(town: Driver) -> No
 
     accepted = town.request(AcceptSupplement(case_id=case_id), CASEWORKER)
 
-    assert (accepted.properties[0].gnr, accepted.zone) == (5, "sentrum")
+    assert (accepted.properties[0].gnr, accepted.zone) == (5, expected)
 
 
 def test_rule_whose_caseworker_has_left_is_skipped_and_flagged(town: Driver) -> None:

@@ -16,6 +16,7 @@ import yaml
 from services.cases.catalogue.files import read_types
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
 from services.cases.contract.operations.drafts import CreateCase, ListDraftVersions, SubmitCase
+from services.cases.contract.operations.overview import ListUsualTypes
 from services.cases.contract.operations.publishing import (
     CheckTypeVersion,
     GetTypeSource,
@@ -314,3 +315,11 @@ def test_a_number_that_another_utility_is_publishing_is_refused(driver):
         == "CaseTypeInvalid"
     )
     assert [each["kind"] for each in driver.published("reference_data_changed")] == ["case_types"]
+
+
+def test_a_type_is_not_among_the_usual_ones_once_it_has_closed(driver: Driver) -> None:
+    source = _source(driver, closes_at=(clock.now() + timedelta(days=1)).isoformat())
+    driver.request(PublishTypeVersion(source=source), ADMINISTRATOR)
+    assert "RORM" in [each.code for each in driver.request(ListUsualTypes(), FIRM).items]
+    driver.later(days=2)
+    assert "RORM" not in [each.code for each in driver.request(ListUsualTypes(), FIRM).items]

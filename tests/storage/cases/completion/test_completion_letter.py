@@ -83,6 +83,7 @@ def test_case_closed_by_an_earlier_release_gets_one_on_request(
     with begin(SYSTEM) as work:
         work.session.execute(update(Case).values(completion_letter_at=None))
     driver.later(days=100)
+    driver.request(CloseCase(case_id=driver.assigned().case_id, sure=True), APPROVER)
     driver.consume(
         DocumentPublished(
             case_id=approved.case_id, document_id="later", filename="a.pdf", kind="ANNET"

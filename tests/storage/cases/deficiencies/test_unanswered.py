@@ -279,3 +279,11 @@ def test_notified_cases_do_not_starve_the_rest_of_the_batch(
     for today in (23, 29):
         driver.at(_noon(2026, 9, today))
         assert [driver.run_task("remind_of_letters") for _ in range(3)] == [1, 1, 0]
+
+
+def test_reminder_comes_three_working_days_ahead_across_easter(driver: Driver) -> None:
+    driver.at(_noon(2026, 3, 16))
+    driver.asked(due_on=date(2026, 4, 7))
+    for day, reminders in ((29, 0), (30, 1)):
+        driver.at(_noon(2026, 3, day))
+        assert driver.run_task("remind_of_letters") == reminders

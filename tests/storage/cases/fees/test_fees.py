@@ -16,6 +16,7 @@ from services.cases.contract.operations.fees import (
     RemovePrice,
     WaiveInvoiceLine,
 )
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.orders import (
     CancelOrder,
     CompleteOrder,
@@ -23,13 +24,14 @@ from services.cases.contract.operations.orders import (
     ReopenOrder,
     ReportWastedTrip,
 )
-from services.cases.contract.operations.staff_cases import RegisterCase
+from services.cases.contract.operations.staff_cases import CorrectRegistration, RegisterCase
 from services.cases.contract.operations.zones import SetZone
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.fees import Fee, ListedFee, PriceList
 from services.chassis import clock
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver
+from tests.storage.cases.on_paper import registration
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, ELSEWHERE, FIRM, TRAINING
 
@@ -245,3 +247,22 @@ def test_a_revision_has_the_price_of_the_municipality_of_the_case_that_it_follow
     driver.request(AddPrice(item="case:REV", kommunenr="5607", **price), ADMINISTRATOR)
     driver.decided("REV", followed_case=followed.number)
     assert lines(driver) == [("case", 700)]
+
+
+def test_a_paper_case_that_staff_only_registered_and_corrected_is_withdrawn_for_free(
+    driver: Driver,
+) -> None:
+    set_price(driver, "case:RORM", 100_000)
+    on = {"case_id": driver.request(registration(), CASEWORKER).case_id}
+    driver.request(CorrectRegistration(**on, name="Pia Rettet", reason="Skrivefeil"), CASEWORKER)
+    driver.request(WithdrawCase(**on, registered={"received_on": clock.today()}), CASEWORKER)
+    assert lines(driver) == []
+
+
+def test_handling_after_a_withdrawal_arrived_by_post_is_free(driver: Driver) -> None:
+    set_price(driver, "case:RORM", 100_000)
+    on = {"case_id": driver.request(registration(), CASEWORKER).case_id}
+    driver.later(days=2)
+    driver.request(AssignCase(**on), CASEWORKER)
+    driver.request(WithdrawCase(**on, registered={"received_on": date(2026, 9, 8)}), CASEWORKER)
+    assert lines(driver) == []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from services.cases.contract.operations.appeals import AppealDecision, WithdrawAppeal
 from services.cases.contract.operations.completion import DeliverCompletion, DeliverItem
 from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import (
@@ -57,6 +58,11 @@ def waiting(driver, actor=CASEWORKER):
 
 def conflicts(driver):
     return [each.number for each in driver.request(ListMeters(conflicts=True), CASEWORKER).items]
+
+
+def return_meter(driver, case, reading):
+    on = {"case_id": case.case_id, "duty_id": case.duties[0].duty_id}
+    driver.request(AnswerDuty(**on, text="Levert", number=reading), FIRM)
 
 
 def reopen(driver, case):
@@ -202,10 +208,7 @@ def test_a_reading_that_is_corrected_before_the_work_is_not_final(driver):
 def test_a_returned_meter_does_not_bring_back_a_dismissed_repeat(driver):
     _, case = accepted(driver), accepted(driver)
     driver.request(DismissMeterJob(case_id=case.case_id), CASEWORKER)
-    returned = AnswerDuty(
-        case_id=case.case_id, duty_id=case.duties[0].duty_id, text="Levert", number=1234
-    )
-    driver.request(returned, FIRM)
+    return_meter(driver, case, 1234)
     assert waiting(driver) == {}
 
 
@@ -219,3 +222,39 @@ def test_only_staff_see_that_a_confirmed_warning_awaits_their_check(driver):
 def test_a_row_that_repeats_a_billed_job_changes_nothing(driver):
     accepted(driver, "1000", "1001")
     assert load(driver, {"number": "1001", "address": "Storgata 1"}) == {"unchanged": 1}
+
+
+def test_a_billed_job_is_unchanged_during_and_after_an_appeal(driver):
+    case = driver.decided("VMAL", "approved", **swap(fitted_on=None))
+    completed(driver, case, completed_on=day(-1))
+    driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
+    [billed] = lines(driver, case)
+    driver.request(AppealDecision(case_id=case.case_id, text="Uenig"), FIRM)
+    assert lines(driver, case) == [billed]
+    driver.request(WithdrawAppeal(case_id=case.case_id), FIRM)
+    assert lines(driver, case) == [billed]
+
+
+def test_a_planned_day_is_not_billed_as_the_day_of_the_work(driver):
+    case = accepted(driver, fitted_on=day(1))
+    driver.later(days=2)
+    closed = driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
+    assert (closed.meter_work.missing, lines(driver, case)) == (
+        ["old_meter_reading", "done_on"],
+        [],
+    )
+
+
+def test_only_staff_choose_between_the_reported_and_the_returned_reading(driver):
+    case = accepted(driver)
+    return_meter(driver, case, 1300)
+    assert driver.look(case, CASEWORKER).meter_work.returned_reading == 1300
+    assert driver.refused(report(case, old_meter_reading=1234), FIRM).code == "ActionNotOpen"
+
+
+def test_a_returned_meter_does_not_bring_back_a_dismissed_job_that_lacks_a_number(driver):
+    case = accepted(driver, "1000", None)
+    closed = driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
+    driver.request(DismissMeterJob(case_id=case.case_id), CASEWORKER)
+    return_meter(driver, closed, 1234)
+    assert waiting(driver) == {}

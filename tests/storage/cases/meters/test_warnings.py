@@ -58,3 +58,15 @@ def test_a_swap_that_was_closed_without_acceptance_can_be_reported_again(driver)
     case = driver.submitted("VMAL", **swap())
     driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
     assert warnings(driver) == []
+
+
+def test_a_moved_meter_may_have_a_high_reading_and_serve_several_properties(driver):
+    both = [PROPERTY, PROPERTY | {"bnr": 7, "address": "Lia 7"}]
+    assert warnings(driver, meter_work="move", new_meter_reading=900, properties=both) == []
+
+
+def test_a_new_meter_is_questioned_only_where_another_is_in_use(driver):
+    load(driver, ROW | {"number": "2000", "removed_on": "2026-08-22"})
+    assert warnings(driver, meter_work="new") == []
+    load(driver, ROW)
+    assert warnings(driver, meter_work="new") == ["meter_exists"]

@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from services.cases.contract.operations.appeals import AppealDecision
 from services.cases.contract.operations.drafts import CheckCase
 from services.cases.contract.operations.endings import CloseCase, ReopenNotice
 from services.cases.contract.operations.handling import AssignCase
@@ -165,3 +166,41 @@ def test_a_notice_that_is_approved_and_then_closed_fulfils_its_order_once(driver
     close(driver, notice)
     assert driver.look(order, CASEWORKER).stage == "fulfilled"
     assert len(driver.noted(notice, "close_repair_order")) == 1
+
+
+def test_a_declined_notice_does_not_fulfil_its_order(driver, order):
+    notice = reported(driver, order.number)
+    decline = CloseCase(case_id=notice.case_id, accepts=False, reason="Feilsendt", sure=True)
+    driver.request(decline, APPROVER)
+    assert driver.look(order, CASEWORKER).stage == order.stage
+
+
+def test_an_appealed_order_is_guessed_only_until_it_is_fulfilled(driver, order):
+    driver.request(issue(order, sure=True), APPROVER)
+    appeal = AppealDecision(
+        case_id=order.case_id, text="Uenig", registered={"received_on": "2026-09-07"}
+    )
+    driver.request(appeal, CASEWORKER)
+    unnumbered = reported(driver, "vet ikke")
+    assert driver.look(unnumbered, CASEWORKER).objection_kinds == ["order_guessed"]
+    close(driver, reported(driver, order.number))
+    assert driver.look(order, CASEWORKER).status == "appealed"
+    assert driver.look(unnumbered, CASEWORKER).objection_kinds == ["order_unknown"]
+
+
+def test_closing_an_approved_notice_does_not_fulfil_a_later_order_at_the_address(driver):
+    notice = driver.decided(
+        "PALEGG", "approved", order_number="vet ikke", done_on="2026-09-04", adk1_date="2022-05-02"
+    )
+    later = driver.request(advance_notice(), CASEWORKER)
+    close(driver, notice)
+    assert driver.look(later, CASEWORKER).stage == later.stage
+
+
+def test_an_order_that_is_fulfilled_late_leaves_the_queue(driver, order):
+    driver.request(issue(order, "2026-09-30", sure=True), APPROVER)
+    notice = reported(driver, order.number)
+    driver.later(days=30)
+    close(driver, notice)
+    fulfilled = driver.look(order, CASEWORKER)
+    assert (fulfilled.waiting_on, fulfilled.due_at) == ("nobody", None)

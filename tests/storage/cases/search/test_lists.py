@@ -295,6 +295,7 @@ def test_a_case_number_is_found_by_its_tail_and_without_zeros_or_hyphens(driver:
 def test_search_tolerates_a_misspelt_street(driver: Driver) -> None:
     place = {**PROPERTY, "address": "Eksempelveien 14"}
     case = driver.submitted(properties=[place])
+    driver.later(hours=23)  # the task catches up after an outage
     with begin(SYSTEM) as work:
         assert learn_place_words(work) > 0
         assert learn_place_words(work) == 0
@@ -315,3 +316,12 @@ def test_search_finds_the_contact_and_words_of_the_types_name(driver: Driver) ->
         assert case.case_id in [
             row.case_id for row in driver.request(ListCases(q=q), CASEWORKER).items
         ], q
+
+
+def test_two_letters_match_only_the_start_of_a_word(driver: Driver) -> None:
+    driver.submitted(properties=[{**PROPERTY, "address": "Schweigaards gate 1"}])
+    assert [len(driver.request(ListCases(q=q), FIRM).items) for q in ("sc", "hw", "hweig")] == [
+        1,
+        0,
+        1,
+    ]

@@ -104,3 +104,20 @@ def test_a_propertys_municipality_or_position_can_be_corrected_alone(driver, cha
     driver.request(request, CASEWORKER)
     [event] = driver.published("registration_corrected")
     assert recorded in str(event["record"]).partition("→")[2]
+
+
+def test_a_corrected_postal_address_takes_precedence_over_the_owners(driver: Driver) -> None:
+    request = correction(
+        registered(driver), postal_address="Postboks 8", values={"owner_address": "Lia 7"}
+    )
+    corrected = driver.request(request, CASEWORKER)
+    assert (corrected.applicant.postal_address, corrected.values["owner_address"]) == (
+        "Postboks 8",
+        "Lia 7",
+    )
+
+
+def test_an_owners_address_that_differs_does_not_follow_the_postal_address(driver: Driver) -> None:
+    case = registered(driver, owner_name="Pia Privat", owner_address="Lia 7")
+    corrected = driver.request(correction(case, postal_address="Postboks 8"), CASEWORKER)
+    assert corrected.values["owner_address"] == "Lia 7"

@@ -248,6 +248,15 @@ def test_cases_of_a_caseworker_who_left_return_to_the_queue(driver: Driver) -> N
     assert driver.noted(cases[-1], "unassign", CASEWORKER) == [{"caseworker": "Signe Saker"}]
 
 
+def test_final_pass_after_ten_minutes_moves_a_draft_begun_with_an_old_token(driver: Driver) -> None:
+    driver.consume(merged())
+    driver.request(CreateCase(type="RORM"), FIRM)
+    for minutes, moved in ((9, 0), (2, 1)):
+        driver.later(minutes=minutes)
+        driver.run_task("update_cases")
+        assert len(driver.request(ListCases(), STRANGER).items) == moved
+
+
 def test_final_pass_runs_after_every_token_has_expired() -> None:
 
     assert timedelta(seconds=LIFETIME_SECONDS) < batches.FINAL_PASS_DELAY

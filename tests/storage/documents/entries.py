@@ -5,12 +5,25 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
+from services.cases.contract.events.life import CaseAssigned
+from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import LiftShielding, ShieldDocument
 from services.documents.contract.types import DocumentView, Entry, JournalType, Shield
 from services.documents.inspector.inspect_files import inspect_next_file
-from tests.storage.documents.stories import KARI, SIRI, journal, run_operation, send_in, uploaded
+from services.documents.journal.locked_document import LockedDocument
+from tests.storage.documents.stories import (
+    KARI,
+    SIRI,
+    UTILITY,
+    about,
+    consume,
+    journal,
+    run_operation,
+    send_in,
+    uploaded,
+)
 from tests.support.inputs import oversized
 
 BASIS = "PERSONLIGE_FORHOLD"
@@ -71,3 +84,20 @@ def at_once() -> Shield:
 def seen(actor: Actor = KARI) -> list[str]:
     """Return the ids of the documents that `actor` sees in the case's journal."""
     return [document.document_id for document in journal(actor)]
+
+
+def entered_in_other_case(store: ObjectStore, utility: str = UTILITY, **more: Any) -> str:
+    """Add an outgoing entry to the utility's case `UTILITY-other`, and return the entry's id."""
+    case_id, actor = f"{utility}-other", SIRI.model_copy(update={"utility": utility})
+    facts = about(4, "in_progress", case_id=case_id, number="VA-2023-000999", place="Bakken 2")
+    consume(CaseAssigned(**facts), utility=utility)
+    entry = Entry(journal_type="U", title="Brev i en annen sak", **more)
+    document = uploaded(store, oversized(2048), case_id=case_id, actor=actor, entry=entry)
+    inspect_next_file()
+    return document.document_id
+
+
+def withdraw(document_id: str) -> None:
+    """Withdraw an accepted file, as a rescan that finds a virus does."""
+    with begin(SIRI) as work:
+        LockedDocument.load(work, document_id).withdraw("Test-Signature")

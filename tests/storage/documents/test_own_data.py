@@ -15,6 +15,7 @@ from services.documents.contract.operations import (
     OpenContent,
 )
 from services.documents.inspector.inspect_files import inspect_next_file
+from tests.storage.documents.access_requests import steps
 from tests.storage.documents.entries import lift, shield
 from tests.storage.documents.stories import (
     ADMINISTRATOR,
@@ -97,7 +98,9 @@ def test_audit_log_of_files_and_reads_is_for_auditor_and_administrator(document_
 
 
 def test_drafts_files_are_not_in_the_utilitys_audit_log(store: ObjectStore) -> None:
-    consume(created())
+    consume(
+        created(), submitted().model_copy(update={"case_id": "other", "number": "VA-2023-000999"})
+    )
     uploaded(store, b"%PDF-1.7 plan", "hemmelig.pdf")
     assert run_operation(ListTrail(limit=100), AUDITOR).items == []
     consume(submitted())
@@ -122,3 +125,8 @@ def test_audit_log_of_a_case_includes_who_read_its_documents(document_id):
         return [entry.actor_id for entry in run_operation(request, AUDITOR).items]
 
     assert (readers(CASE), readers("another")) == ([KARI.user_id], [])
+
+
+def test_audit_log_names_an_access_request_by_its_reference(store):
+    reference = steps.get(steps.register()).reference
+    assert [chain.name for chain in run_operation(ListTrail(), AUDITOR).chains] == [reference]

@@ -14,6 +14,7 @@ from services.documents.contract.access_requests import (
 )
 from services.documents.contract.errors import DocumentNotFound
 from services.documents.contract.operations.access_requests import (
+    AddRequestedDocuments,
     UpdateAccessRequest,
 )
 from services.documents.contract.types import Entry
@@ -112,6 +113,7 @@ def test_document_shielded_after_the_answer_blocks_the_download(store: ObjectSto
     decide(request_id, {document_id: RELEASED})
     answer(request_id)
     assert len(download(store, request_id).namelist()) == 2
+    assert not get(request_id).outdated
     shield(document_id, "public")
     with pytest.raises(AccessAnswerOutdated):
         download(store, request_id)
@@ -180,3 +182,41 @@ def test_a_colleagues_decision_is_not_overwritten_unseen(store):
 def test_only_requested_documents_are_decided(store):
     with pytest.raises(DocumentNotFound):
         decide(register(), {entered(store, "U").document_id: RELEASED})
+
+
+def test_a_request_covers_at_most_150_documents(store):
+    request_id = register(sent(store))
+    for more, refusal in ((149, DocumentNotFound), (150, InvalidRequest)):
+        ids = [f"unknown-{number}" for number in range(more)]
+        with pytest.raises(refusal):
+            run_operation(AddRequestedDocuments(request_id=request_id, document_ids=ids), ARCHIVIST)
+
+
+def test_a_new_redacted_copy_must_be_seen_before_the_answer(store):
+    document_id = sent(store)
+    request_id = register(document_id)
+    decide(request_id, {document_id: REDACTED})
+    copy_id = redacted(store, document_id)
+    reviewed = get(request_id)
+    [item] = reviewed.documents
+    assert (item.document.document_id, item.redacted_copy.document_id) == (document_id, copy_id)
+    redacted(store, document_id)
+    with pytest.raises(Overtaken):
+        answer(request_id, seen=reviewed.version)
+
+
+def test_a_changed_shielding_must_be_seen_before_the_answer(store):
+    document_id = sent(store)
+    request_id = register(document_id)
+    reviewed = decide(request_id, {document_id: WITHHELD})
+    shield(document_id, "public", basis="SIKRING")
+    with pytest.raises(Overtaken):
+        answer(request_id, seen=reviewed.version)
+
+
+def test_a_plain_release_does_not_count_as_confirmed_when_the_case_gets_a_shielding(store):
+    letter_id = receipt_naming_again("plan.pdf")
+    request_id = register(letter_id)
+    decide(request_id, {letter_id: RELEASED})
+    shield(sent(store), "public")
+    assert obstacles(request_id) == ["changed"]

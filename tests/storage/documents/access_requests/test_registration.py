@@ -50,6 +50,7 @@ from tests.storage.documents.journal.test_shielding_scope import shield
 from tests.storage.documents.stories import (
     ADMINISTRATOR,
     CASE,
+    NOON,
     NUMBER,
     OTHER_UTILITY,
     SIRI,
@@ -177,3 +178,14 @@ def test_requests_are_erased_with_a_practice_utility(store: ObjectStore) -> None
     with begin(SYSTEM) as work:
         for column in (AccessRequest.id, RequestedDocument.request_id):
             assert work.session.scalars(select(column)).all() == [real]
+
+
+def test_each_utility_numbers_its_requests_from_one_each_year(store, monkeypatch):
+    def reference(year, utility):
+        monkeypatch.setattr("services.chassis.clock.now", lambda: NOON.replace(year=year))
+        archivist = ARCHIVIST.model_copy(update={"utility": utility})
+        return run_operation(RegisterAccessRequest(subject="Alt"), archivist).reference
+
+    first = reference(2023, "utility-1")
+    assert reference(2023, "utility-2") == first
+    assert reference(2024, "utility-1") == first.replace("2023", "2024")

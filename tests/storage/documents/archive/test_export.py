@@ -12,18 +12,27 @@ import pytest
 from services.cases.contract.events.life import CaseAssigned
 from services.chassis.objects import content_key
 from services.documents.export_archive import main
+from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.documents.archive.driver import Driver
-from tests.storage.documents.entries import shield
+from tests.storage.documents.entries import (
+    entered_in_other_case,
+    redacted,
+    shield,
+    withdraw,
+)
 from tests.storage.documents.stories import (
     SIRI,
     UTILITY,
     about,
     audit_log,
     consume,
+    created,
     received,
+    uploaded,
     whole_journal,
 )
 from tests.support.arkivmelding import checked_folder
+from tests.support.inputs import oversized
 
 
 def export(folder: Path, utility: str = UTILITY) -> int:
@@ -90,3 +99,14 @@ def test_a_wrong_folder_or_utility_is_refused(
     first, second = capsys.readouterr().err.splitlines()
     assert "neither empty nor an earlier export" in first
     assert second == "There is no utility named nowhere."
+
+
+def test_drafts_unsent_files_redacted_copies_and_withdrawn_files_are_left_out(driver, tmp_path):
+    redacted(driver.store, shield(driver.add()).document_id)
+    entered_in_other_case(driver.store)
+    uploaded(driver.store, oversized(2048))
+    inspect_next_file()
+    withdraw(driver.add())
+    consume(created().model_copy(update={"case_id": "draft"}))
+    export(tmp_path / "export")
+    assert verified(tmp_path / "export")["totals"] == {"cases": 2, "entries": 2, "missing": 0}

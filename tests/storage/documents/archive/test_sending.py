@@ -235,7 +235,9 @@ def test_repeated_late_and_unknown_replies_change_nothing(driver: Driver) -> Non
     driver.reply(id, "noe.annet")
     driver.reply(UNKNOWN, xml=receipt(9))
     assert (handover(), stored_replies()) == (filed, 1)
-    driver.wait(days=2)
+    driver.wait(hours=23)
+    assert (driver.take(), stored_replies()) == ({}, 1)
+    driver.wait(hours=2)
     assert (driver.take(), stored_replies()) == ({}, 0)
 
 

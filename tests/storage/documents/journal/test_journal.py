@@ -13,7 +13,7 @@ from services.cases.contract.events.firms_on_case import FirmChangedOnCase, Part
 from services.cases.contract.types.parties import FirmRef
 from services.chassis.db.tables import Outbox
 from services.chassis.db.transaction import begin
-from services.chassis.messages import Actor, RoleMissing
+from services.chassis.messages import Actor, InvalidRequest, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.errors import DocumentNotFound, NothingToFollowUp
 from services.documents.contract.operations import (
@@ -22,6 +22,7 @@ from services.documents.contract.operations import (
     SettleFollowUp,
     StartUpload,
 )
+from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.types import Entry
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store import access
@@ -290,3 +291,15 @@ def test_an_entry_has_a_title_and_a_type() -> None:
     for wrong in ({"title": "No", "journal_type": "X"}, {"title": "Notat", "journal_type": "B"}):
         with pytest.raises(ValidationError):
             Entry.model_validate(wrong)
+
+
+def test_a_date_cannot_be_corrected_to_the_future(store, monkeypatch):
+    consume(created(), received())
+    entry = {
+        "document_id": entered(store, dated_on="2023-03-01").document_id,
+        "reason": "Feil dato",
+    }
+    monkeypatch.setattr("services.chassis.clock.now", lambda: NOON)
+    run_operation(CorrectEntry(**entry, dated_on="2023-03-13"), ARCHIVIST)
+    with pytest.raises(InvalidRequest):
+        run_operation(CorrectEntry(**entry, dated_on="2023-03-14"), ARCHIVIST)

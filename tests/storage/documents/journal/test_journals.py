@@ -91,3 +91,16 @@ def test_redacted_editions_and_unnumbered_documents_are_not_entries(store: Objec
         "plan",
         "Innsendt skjema: Rørleggermelding",
     ]
+
+
+def test_ending_shieldings_are_paged_by_their_last_day(store):
+    consume(utility(), created(), received())
+    for title, days in (("Sist", 9), ("Først", 5)):
+        shield(entered(store, "U", title).document_id, ends_on=clock.today() + timedelta(days=days))
+    first = run_operation(ListJournal(view="ending", limit=1), ARCHIVIST)
+    assert listed("ending", cursor=first.next) == ["Sist"]
+
+
+def test_a_mistyped_document_number_finds_nothing(store):
+    consume(utility(), created(), received())
+    assert [len(listed("period", q=f"{NUMBER}-{end}")) for end in ("1", "1x")] == [1, 0]

@@ -14,7 +14,7 @@ from PIL import Image, ImageChops
 from services.cases.contract.events.endings import CaseClosed
 from services.chassis.messages import InvalidRequest, RoleMissing
 from services.chassis.objects import ObjectStore
-from services.documents.contract.errors import NotRedactable, NotShielded
+from services.documents.contract.errors import NotAccepted, NotRedactable, NotShielded
 from services.documents.contract.operations import (
     FindRedactionMatches,
     OpenContent,
@@ -22,7 +22,14 @@ from services.documents.contract.operations import (
     RedactDocument,
 )
 from services.documents.inspector.inspect_files import inspect_next_file
-from tests.storage.documents.entries import ARCHIVIST, AUDITOR, lift, seen, shield
+from tests.storage.documents.entries import (
+    ARCHIVIST,
+    AUDITOR,
+    lift,
+    seen,
+    shield,
+    withdraw,
+)
 from tests.storage.documents.stories import (
     about,
     consume,
@@ -203,3 +210,10 @@ def test_only_a_shielded_pdf_is_redacted_and_only_by_staff_who_may_shield(
     lift(request.document_id)
     with pytest.raises(NotShielded):
         run_operation(request, ARCHIVIST)
+
+
+def test_a_withdrawn_file_is_not_redacted(store):
+    original = shielded(store, typst.compile(SECRET.encode()))
+    withdraw(original)
+    with pytest.raises(NotAccepted):
+        draft(store, original, phrases=[SECRET])

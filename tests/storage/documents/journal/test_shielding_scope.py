@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
+from sqlalchemy import text
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
@@ -17,10 +18,21 @@ from services.documents.contract.operations import (
     OpenContent,
     ShieldDocument,
 )
+from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.types import ShieldingView
 from services.documents.inspector.inspect_files import inspect_next_file
-from services.documents.journal.sweeps import lift_ended_shieldings
-from tests.storage.documents.entries import BASIS, at_once, entered, lift, redacted, seen, sent
+from services.documents.journal.sweeps import apply_inherited_shieldings, lift_ended_shieldings
+from tests.storage.documents.entries import (
+    ARCHIVIST,
+    BASIS,
+    at_once,
+    entered,
+    entered_in_other_case,
+    lift,
+    redacted,
+    seen,
+    sent,
+)
 from tests.storage.documents.journal.test_shielded_letters import (
     receipt_naming,
     receipt_naming_again,
@@ -172,3 +184,76 @@ def test_letter_stays_shielded_while_any_file_requires_it(store: ObjectStore, fi
     shield(other, "public")
     expire()
     assert (scope_of(file_id), scope_of(receipt)) == (None, "public")
+
+
+def test_an_inherited_shielding_is_published_at_once_and_again_after_an_hour(file_id):
+    receipt_naming(NAME)
+    shield(receipt_naming_again(NAME), "party", sure=True)
+    with begin(SYSTEM) as work:
+        work.session.execute(text("UPDATE shielding SET apply_at = DEFAULT"))
+    for minutes, published in ((0, 2), (59, 2), (61, 3), (200, 3)):
+        with begin(SYSTEM) as work:
+            work.now = later(minutes=minutes)
+            apply_inherited_shieldings(work)
+        assert published_types().count("text_withheld.v1") == published
+
+
+def test_a_shielding_in_another_case_does_not_reach_a_letter(file_id, store):
+    receipt_naming("annet.pdf")
+    shield(file_id, "public")
+    shield(entered_in_other_case(store), "public")
+    assert scope_of(receipt_naming_again("plan.pdf")) is None
+
+
+def test_only_the_chosen_letters_are_shielded_with_the_file(file_id):
+    receipt, letter = receipt_naming(NAME), receipt_naming_again(NAME)
+    shield(file_id, "party", letters=[letter])
+    assert (scope_of(receipt), scope_of(letter)) == (None, "party")
+
+
+def test_a_letter_is_shown_to_firms_once_the_file_that_it_names_is(file_id):
+    receipt = receipt_naming(NAME)
+    shield(file_id, "party")
+    shield(receipt, "public")
+    assert scope_of(receipt) == "party"
+    shield(file_id, "public")
+    events = len(published_types())
+    shield(receipt, "public")
+    assert (scope_of(receipt), published_types()[events:]) == ("public", ["journal_kept.v1"])
+
+
+def test_a_letter_that_staff_hide_from_firms_stays_hidden_without_the_file(file_id):
+    receipt = receipt_naming(NAME)
+    shield(file_id, "party")
+    shield(receipt, "party", sure=True)
+    lift(file_id)
+    assert scope_of(receipt) == "party"
+
+
+def test_staff_can_release_a_letter_that_was_shielded_with_a_file(file_id):
+    receipt = receipt_naming(NAME)
+    shield(file_id, "party")
+    lift(receipt)
+    assert scope_of(receipt) is None
+
+
+def test_a_corrected_title_is_not_published_when_the_letter_is_shielded(file_id):
+    receipt = receipt_naming(NAME)
+    run_operation(
+        CorrectEntry(document_id=receipt, title="Om Olas helse", reason="Feilskrevet"), ARCHIVIST
+    )
+    shield(file_id, "public")
+    assert shielding_of(receipt).public_title == ""
+
+
+def test_an_ended_shielding_does_not_reach_a_new_letter_before_it_is_lifted(file_id, monkeypatch):
+    receipt_naming("annet.pdf")
+    shield(file_id, "party", ends_on=tomorrow())
+    moment = later(days=3)
+    monkeypatch.setattr(clock, "now", lambda: moment)
+    assert scope_of(receipt_naming_again(NAME)) is None
+
+
+def test_a_shielded_letter_does_not_hide_an_unrelated_one(file_id):
+    shield(receipt_naming(NAME), "party", sure=True)
+    assert scope_of(receipt_naming_again("plan.pdf")) is None

@@ -7,6 +7,8 @@ import io
 import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 from pypdf import PdfReader
@@ -44,6 +46,7 @@ from tests.storage.documents.stories import (
     decision_recorded,
     information_requested,
     journal,
+    later,
     published_types,
     received,
     run_operation,
@@ -348,3 +351,15 @@ def test_files_that_hang_every_reader_delay_no_letter(store: ObjectStore) -> Non
     assert written == ["receipt", "statement"], "the files are still in quarantine"
     assert [each.result() for each in rounds] == [1] * files
     assert {document.state for document in journal(SIRI)} == {"accepted"}
+
+
+def test_pause_after_a_failure_doubles_up_to_ten_minutes(store, monkeypatch):
+    consume(decision_recorded())
+    now = Mock(return_value=later())
+    monkeypatch.setattr("services.chassis.clock.now", now)
+    monkeypatch.setattr(write_letters, "compose", Mock(side_effect=OSError))
+    assert write_next_letter() == 1
+    for seconds in (20, 40, 80, 160, 320, 600):
+        for step, attempts in ((seconds - 1, 0), (2, 1)):
+            now.return_value += timedelta(seconds=step)
+            assert write_next_letter() == attempts

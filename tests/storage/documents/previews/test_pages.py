@@ -31,7 +31,8 @@ from services.documents.inspector.draw_pages import draw_next_page, draw_pages_w
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import PagePicture
 from services.documents.previews import page_pictures
-from tests.storage.documents.entries import shield
+from services.documents.store.pages import find_next_to_draw
+from tests.storage.documents.entries import sent, shield
 from tests.storage.documents.letters.test_letters import utility
 from tests.storage.documents.stories import (
     ADMINISTRATOR,
@@ -48,6 +49,7 @@ from tests.storage.documents.stories import (
     consume,
     created,
     journal,
+    later,
     received,
     run_operation,
     send_in,
@@ -283,3 +285,11 @@ def test_background_rendering_skips_quarantined_and_month_old_files(
     monkeypatch.setenv("ENVIRONMENT", "sandbox")
     monkeypatch.setenv("CLOCK_OFFSET", str(31 * 24 * 3600))
     assert draw_next_page() == 0
+
+
+def test_only_files_from_the_last_30_days_are_drawn_in_the_background(store):
+    consume(created(), submitted())
+    sent(store)
+    with begin(SYSTEM) as work:
+        assert find_next_to_draw(work.session, later(days=29.9))
+        assert not find_next_to_draw(work.session, later(days=30.1))

@@ -10,6 +10,7 @@ from lxml import etree
 
 from gateway.features.public_journal.noark import MASK, journal_xml
 from services.chassis import clock
+from services.chassis.db import cursors
 from services.chassis.messages import InvalidRequest, Overtaken, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.journals import PublicJournalOff, PublicJournalPage
@@ -19,11 +20,20 @@ from services.documents.contract.operations.journal import (
     ListPublicJournal,
     SetPublicJournal,
 )
-from tests.storage.documents.entries import ARCHIVIST, BASIS, SECRET, entered, lift, shield
+from tests.storage.documents.entries import (
+    ARCHIVIST,
+    BASIS,
+    SECRET,
+    entered,
+    entered_in_other_case,
+    lift,
+    shield,
+)
 from tests.storage.documents.journal.test_records import register
 from tests.storage.documents.letters.test_letters import utility
 from tests.storage.documents.stories import (
     NOBODY,
+    NOON,
     SIRI,
     UTILITY,
     consume,
@@ -147,3 +157,35 @@ def test_a_shielding_can_allow_the_name(case: None, store: ObjectStore) -> None:
 def test_the_default_period_has_thirty_days(case: None) -> None:
     publish()
     assert public(until=date(2023, 6, 30)).since == date(2023, 6, 1)
+
+
+def test_the_period_ends_as_many_days_ago_as_the_delay(case, monkeypatch):
+    publish(delay_days=3)
+    monkeypatch.setattr("services.chassis.clock.now", lambda: NOON)
+    day = date(2023, 3, 10)
+    assert public(since=day).until == public(since=day, until=day).until == day
+
+
+def test_a_cursor_from_another_list_is_refused(case):
+    publish()
+    with pytest.raises(InvalidRequest):
+        public(cursor=cursors.write(NOON, "case-1"))
+
+
+def test_another_utilitys_entries_are_not_listed_and_mask_nothing(case, store):
+    publish()
+    neighbour = ARCHIVIST.model_copy(update={"utility": "utility-2"})
+    run_operation(SetPublicJournal(since=date(2020, 1, 1)), neighbour)
+    shield(entered_in_other_case(store, "utility-2"), neighbour)
+    assert [each.case_title for each in public().items] == [f"Rørleggermelding – {SECRET}veien 1"]
+
+
+def test_an_entry_is_listed_once_it_has_a_running_number_unless_its_type_is_omitted(case, store):
+    publish()
+    register()
+    entered(store)
+    assert len(run_operation(ListPublicJournal(utility=UTILITY), NOBODY).items) == 1
+    run_operation(
+        SetPublicJournal(since=date(2020, 1, 1), delay_days=0, omitted_types=["RORM"]), ARCHIVIST
+    )
+    assert public().items == []

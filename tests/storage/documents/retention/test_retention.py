@@ -31,7 +31,12 @@ from services.documents.retention.sweeps import order_disposals
 from tests.storage.documents.access_requests import steps
 from tests.storage.documents.archive import conftest as archive_fixtures
 from tests.storage.documents.archive.driver import Driver
-from tests.storage.documents.entries import ARCHIVIST, AUDITOR, shield
+from tests.storage.documents.entries import (
+    ARCHIVIST,
+    AUDITOR,
+    entered_in_other_case,
+    shield,
+)
 from tests.storage.documents.stories import (
     ADMINISTRATOR,
     CASE,
@@ -42,7 +47,9 @@ from tests.storage.documents.stories import (
     audit_log,
     consume,
     run_operation,
+    sent_events,
 )
+from tests.support.arkivmelding import receipt
 
 driver = archive_fixtures.driver
 DISPOSED = CaseDisposed(case_id=CASE, number=NUMBER, rule_id="any")
@@ -83,6 +90,8 @@ def test_a_case_is_deleted_and_logged_when_its_time_has_passed(driver: Driver) -
     assert run_task() == 0
     driver.wait(days=10)
     assert [run_task(), run_task()] == [1, 0]
+    assert [each["case_id"] for each in sent_events("disposal_ordered.v1")] == [CASE]
+    assert run_operation(ListDisposals(), AUDITOR).items == []
 
     shield(document_id)
     consume(DISPOSED, DISPOSED)
@@ -97,6 +106,9 @@ def test_a_case_is_deleted_and_logged_when_its_time_has_passed(driver: Driver) -
     [logged] = run_operation(ListDisposals(), AUDITOR).items
     assert (logged.number, logged.basis, logged.documents) == (NUMBER, "Plan 4.2", 1)
     assert logged.archive_number
+    neighbour = AUDITOR.model_copy(update={"utility": "utility-2"})
+    for query in (ListDisposals(), ListRetentionRules()):
+        assert run_operation(query, neighbour).items == []
 
 
 def test_nothing_is_deleted_before_the_archive_has_confirmed(driver: Driver) -> None:
@@ -164,3 +176,38 @@ def test_a_disposal_that_was_not_ordered_deletes_nothing(driver: Driver) -> None
     document_id = driver.file_new()
     consume(DISPOSED)
     assert run_operation(OpenContent(document_id=document_id), SIRI).size > 0
+
+
+def test_a_case_in_use_is_ordered_again_every_30_days_until_the_rule_ends(driver):
+    driver.file_new()
+    close()
+    rule = approved()
+    for days, ordered in ((800, 1), (29.9, 0), (0.2, 1)):
+        driver.wait(days=days)
+        assert run_task() == ordered
+    run_operation(EndRetentionRule(rule_id=rule.rule_id), ARCHIVIST)
+    driver.wait(days=31)
+    assert run_task() == 0
+
+
+def test_an_order_for_one_case_does_not_delay_another(driver):
+    driver.file_new()
+    entered_in_other_case(driver.store)
+    driver.reply(driver.take_one()[0], xml=receipt())
+    close()
+    approved()
+    driver.wait(days=800)
+    assert run_task() == 1
+    close(case_id="utility-1-other", number="VA-2023-000999")
+    assert run_task() == 1
+
+
+def test_an_answered_access_request_does_not_restart_the_period(driver):
+    document_id = driver.file_new()
+    close()
+    approved()
+    driver.wait(days=800)
+    request_id = steps.register(document_id)
+    steps.decide(request_id, {document_id: steps.RELEASED})
+    steps.answer(request_id)
+    assert reach() == (0, 1), "only the answer is not yet in the archive"

@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -71,3 +72,21 @@ def test_a_reply_is_deleted_only_after_it_is_handled(tmp_path: Path) -> None:
     assert FolderArchive(tmp_path).receive(received.append) == 1
     assert received == [Reply("kvittering", ID, ID, b"<r/>")]
     assert files(tmp_path) == [f"replies/{ID}.serverfeil.xml", "replies/notes.xml"]
+
+
+def test_a_message_that_cannot_be_moved_into_place_is_not_sent(tmp_path, message, monkeypatch):
+    monkeypatch.setattr(Path, "rename", Mock(side_effect=PermissionError))
+    with pytest.raises(ArchiveUnavailableError):
+        FolderArchive(tmp_path).send(message)
+
+
+def test_a_failing_reply_is_reported_once_the_others_are_handled(tmp_path):
+    replies = tmp_path / "vik" / "replies"
+    (replies / f"{ID}.folder.xml").mkdir(parents=True)
+    archive, handle = FolderArchive(tmp_path), Mock(side_effect=[OSError, None, OSError])
+    assert archive.receive(handle) == 0
+    for kind in ("mottatt", "kvittering"):
+        (replies / f"{ID}.{kind}.xml").touch()
+    assert archive.receive(handle) == 1
+    with pytest.raises(ArchiveUnavailableError):
+        archive.receive(handle)

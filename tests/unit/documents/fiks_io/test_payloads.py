@@ -5,9 +5,10 @@ from __future__ import annotations
 import io
 from contextlib import suppress
 from pathlib import Path
-from zipfile import ZipFile
+from zipfile import ZIP_BZIP2, ZipFile
 
 import pytest
+from cryptography.hazmat.primitives.serialization import Encoding, pkcs7
 
 from deploy.sandbox.fiks.certificates import KeyPair
 from deploy.sandbox.fiks.payloads import MANIFEST, encrypt, openssl_cms, signed_entries, zipped
@@ -126,3 +127,24 @@ def test_damage_is_reported_or_harmless(ours: KeyPair, theirs: KeyPair) -> None:
             assert asice.read(damaged(container)) == FILES
         with pytest.raises(InvalidPayloadError):
             cms.verify(b"another manifest", damaged(signature))
+
+
+def test_a_weaker_cipher_is_rejected(ours):
+    payload = openssl_cms(
+        "-encrypt", "-aes128", "-outform", "DER", ours.certificate_file, data=b"a"
+    )
+    with pytest.raises(InvalidPayloadError, match="not AES-256-CBC"):
+        cms.decrypt(payload, [ours.key])
+
+
+def test_a_certificate_alone_is_no_signature(theirs):
+    with pytest.raises(InvalidPayloadError, match="no signer"):
+        cms.verify(b"manifest", pkcs7.serialize_certificates([theirs.certificate], Encoding.DER))
+
+
+def test_a_container_with_an_unusual_compression_is_rejected(theirs):
+    with ZipFile(out := io.BytesIO(), "w", ZIP_BZIP2) as container:
+        for name, content in signed_entries(FILES, theirs).items():
+            container.writestr(name, content)
+    with pytest.raises(InvalidPayloadError):
+        asice.read(out.getvalue())

@@ -77,8 +77,7 @@ def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
     else:
         registration.mobile_proven_at = work.now
     _send_link(work, registration, token, request.firm.name)
-    shared = users.mobile_in_use(work.session, registration.mobile, but=registration.person_id)
-    return _receipt(registration, "registering", mobile_shared=shared)
+    return _receipt(registration, "registering")
 
 
 def get_registration(request: GetRegistration, work: Work) -> RegistrationReceipt:
@@ -118,7 +117,9 @@ def prove_mobile(request: ProveMobile, work: Work) -> RegistrationReceipt:
     if registration.mobile_proven_at is None:
         _code(work, registration).check(request.code)
         registration.mobile_proven_at = work.now
-    return _receipt(registration, _finish_if_proven(work, registration))
+    # Any earlier, the warning would tell an anonymous client whose number it is.
+    shared = users.mobile_in_use(work.session, registration.mobile, but=registration.person_id)
+    return _receipt(registration, _finish_if_proven(work, registration), mobile_shared=shared)
 
 
 def prove_email(request: ProveEmail, work: Work) -> RegistrationReceipt:

@@ -283,19 +283,26 @@ def test_ip_address_is_limited_to_twenty_registrations_an_hour(driver: Driver) -
     another(22)
 
 
-def test_shared_mailbox_and_mobile_in_use_produce_warnings(driver: Driver) -> None:
-    """The registration is accepted, and the number's owner is not disclosed."""
-    assert driver.register().warnings == []
-    driver.firm("312124718")
-    driver.person("per@kum.example", mobile="+4799900002", orgnr="312124718")
-    assert driver.register().warnings == []
-    driver.person(orgnr="312124718")
-    driver.later(700)
-    again = driver.register(admin={"email": "firmapost@muffe.example"})
-    assert again.warnings == ["shared_mailbox", "mobile_in_use"]
-    assert driver.register().warnings == [], "the number is on her own account"
-
-
 def test_the_administrator_must_give_a_mobile(driver: Driver) -> None:
     [error] = driver.refused(registration(admin={"mobile": None})).errors
     assert (error.field, error.code) == ("admin.mobile", "missing")
+
+
+@pytest.mark.parametrize(
+    ("email", "at_first", "later"),
+    [
+        (NORA, [], []),
+        ("firmapost@muffe.example", ["shared_mailbox"], ["shared_mailbox", "mobile_in_use"]),
+    ],
+)
+def test_only_the_phones_holder_learns_that_another_account_has_its_number(
+    driver, email, at_first, later
+):
+    driver.firm("312124718")
+    driver.person("per@kum.example", mobile="+4799900002", orgnr="312124718")
+    driver.person(orgnr="312124718")
+    receipt = driver.register(admin={"email": email})
+    proven = driver.request(
+        ProveMobile(registration_id=receipt.registration_id, code=driver.code())
+    )
+    assert (receipt.warnings, proven.warnings) == (at_first, later)

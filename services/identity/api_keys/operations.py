@@ -32,13 +32,14 @@ from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.login import CheckedSession
 from services.identity.model.firms import ApiKey
 from services.identity.people.actors import machine, signer, utility_machine
+from services.identity.people.caller import ensure_not_on_hold
 from services.identity.store import firms, utilities
 
 
 def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
     """Create an API key and notify the firm. The secret is returned once; only its hash is stored.
 
-    Raises FirmNotFound, FirmNotOpen (not approved), TooManyApiKeys.
+    Raises FirmNotFound, FirmNotOpen (not approved), OnHold, TooManyApiKeys.
     """
     _firm, known = firms.get(work.session, work.actor.firm_id, work.actor.utility, lock=True)
     if known.status != "approved":
@@ -52,6 +53,7 @@ def create_utility_key(request: CreateUtilityKey, work: Work) -> NewApiKey:
 
 
 def _create(request: CreateApiKey | CreateUtilityKey, work: Work, firm_id: str | None) -> NewApiKey:
+    ensure_not_on_hold(work)
     ensure_below_key_limit(
         len(store.for_owner(work.session, firm_id, work.actor.utility, work.now))
     )

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from services.chassis.db import ended_sessions
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
@@ -14,6 +16,7 @@ from services.identity.api_keys.sweeps import warn_of_expiring_keys
 from services.identity.contract.errors import (
     ApiKeyNotFound,
     FirmNotOpen,
+    OnHold,
     SessionEnded,
     StepUpNeeded,
     TooManyApiKeys,
@@ -26,6 +29,7 @@ from services.identity.contract.operations.api_keys import (
 )
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.api_keys import ApiScope, NewApiKey
+from services.identity.store import people
 from tests.storage.identity.driver import OTHER_ORGNR, SYSTEM, TRAINING, Driver
 
 OFFICE = Caller(address="192.0.2.1")
@@ -200,3 +204,10 @@ def test_last_use_is_updated_once_a_minute(driver: Driver, nora: Actor) -> None:
         driver.request(check)
         used.append(driver.request(ListApiKeys(), nora).items[0].last_used_at)
     assert used[0] == used[1] < used[2]
+
+
+def test_no_key_is_created_in_the_day_after_a_change_of_mobile(driver, nora):
+    with begin(SYSTEM) as work:
+        people.lock(work.session, nora.user_id).held_until = work.now + timedelta(hours=24)
+    with pytest.raises(OnHold):
+        make(driver, nora)

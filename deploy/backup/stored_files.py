@@ -42,9 +42,12 @@ def with_hashes(kept: ObjectStore, hashes: Collection[str]) -> Sizes:
 
 
 def restore(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) -> list[str]:
-    """Restore the listed objects that the target lacks. Return the missing or damaged keys."""
+    """Restore the listed objects that the target lacks or has damaged. Return the lost keys."""
     lost = []
     for key, size in sizes.items():
+        if target.head(key) and not _is_intact(target, key, size):
+            lost += repair(source, target, {key: size})
+            continue
         try:
             _copy(source, target, key, size)
         except (NoSuchObject, Damaged):

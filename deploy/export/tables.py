@@ -18,7 +18,8 @@ TABLES = {
         "cases",
         f"""SELECT id AS case_id, number, type, type_version, title, status, channel, firm_id,
             firm_name, firm_orgnr, contact_name, addressee, caseworker_name, zone, place,
-            form AS answers, received_at, completed_on, decision, earlier_decisions, appeal, origin
+            form AS answers, received_at, completed_on, decision, earlier_decisions, appeal,
+            origin, first_applicant, plugin_data -> 'repair' AS repair
         FROM "case" WHERE id IN ({_CASES}) ORDER BY number""",
     ),
     "case_types": Table(

@@ -7,16 +7,19 @@ from typing import Any
 
 import pytest
 
+from deploy.export.tables import TABLES
 from services.cases.contract.operations.staff_cases import CorrectRegistration, SendAdvanceNotice
 from services.cases.contract.types.case import CaseView
 from services.chassis import clock
+from services.chassis.db.transaction import begin
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.on_paper import approve, registered, registration
 from tests.storage.cases.ordering import MONDAY
+from tests.storage.cases.owners.test_repair_orders import advance_notice
 from tests.storage.cases.parties.test_parties import know
 from tests.storage.cases.parties.test_transfers import transfer
-from tests.storage.cases.people import CASEWORKER, SYSTEM
+from tests.storage.cases.people import BERGEN, CASEWORKER, SYSTEM
 from tests.storage.cases.search.test_following_cases import NORTH
 
 
@@ -121,3 +124,18 @@ def test_an_owners_address_that_differs_does_not_follow_the_postal_address(drive
     case = registered(driver, owner_name="Pia Privat", owner_address="Lia 7")
     corrected = driver.request(correction(case, postal_address="Postboks 8"), CASEWORKER)
     assert corrected.values["owner_address"] == "Lia 7"
+
+
+def test_the_export_has_the_person_who_applied_and_a_repair_orders_deadline(driver):
+    driver.at(MONDAY)
+    know(driver)
+    driver.request(transfer(registered(driver), confirmations=[]), CASEWORKER)
+    driver.request(advance_notice("2026-09-28"), CASEWORKER)
+    with begin(SYSTEM) as work:
+        case, order = work.session.connection().exec_driver_sql(
+            TABLES["cases"].query, {"utility": BERGEN}
+        )
+    assert (case.first_applicant["name"], order.repair["respond_by"]) == (
+        "Pia Privat",
+        "2026-09-28",
+    )

@@ -136,7 +136,7 @@ class GatewaySettings(ProcessSettings):
     """Duty centre number shown by a gateway that has never received the utility's own number."""
     heartbeat: HeartbeatMonitor = HeartbeatMonitor()
     """External dead man's switch. The gateway requests it every 30 s, and stops doing so while an
-    emergency report has been delayed for a minute.
+    emergency report has been delayed for a minute, or notify or the lifeline is down.
     """
     telephony: Telephony = "sms_and_calls"
     twilio_account_sid: str = ""

@@ -26,8 +26,8 @@ class IdentitySettings(BaseSettings):
     token_private_keys: str = ""
     """Path of the file with the private keys that sign service tokens."""
     factor_keys: Annotated[tuple[str, ...], NoDecode] = ()
-    """Comma-separated keys of 64 hex digits for stored TOTP secrets. The first encrypts and all
-    decrypt, which allows rotation.
+    """Comma-separated keys of 64 hex digits for stored TOTP secrets and refresh tokens. The first
+    encrypts and all decrypt, which allows rotation.
     """
     issuer: str = "Entreprenørportalen"
     """The portal's name in authenticator apps and passkey prompts."""
@@ -47,9 +47,9 @@ class IdentitySettings(BaseSettings):
     resend_seconds: int = Field(default=60, gt=0)
     """Seconds before a user may request another code."""
     sends_per_number_ten_minutes: int = Field(default=3, gt=0)
-    """Codes sent to one mobile number in ten minutes."""
+    """Messages to one mobile number or e-mail address in ten minutes, for each cause."""
     sends_per_number_day: int = Field(default=10, gt=0)
-    """Codes sent to one mobile number in a day."""
+    """Messages to one mobile number or e-mail address in a day, for each cause."""
     sends_per_address_hour: int = Field(default=20, gt=0)
     """Messages that one client address may trigger in an hour without a correct password."""
     sends_day: int = Field(default=5000, gt=0)
@@ -57,7 +57,9 @@ class IdentitySettings(BaseSettings):
     numbers have a separate budget of the same size.
     """
     sends_day_before_password: int = Field(default=2000, gt=0)
-    """Messages that anonymous clients may trigger in a day, in the whole installation."""
+    """SMS that anonymous clients may trigger in a day, in the whole installation. SMS to residents
+    have a separate budget of the same size.
+    """
     invitations_day: int = Field(default=50, gt=0)
     """Invitations that one firm or utility may send in a day."""
     inactive_warn_days: int = Field(default=548, ge=90)
@@ -69,7 +71,9 @@ class IdentitySettings(BaseSettings):
     inactive_erase_days: int = Field(default=365, ge=30)
     """Days from deactivation until the account is erased."""
     sms_prefixes: tuple[str, ...] = ("+47",)
-    """JSON list of the country codes that login codes may be sent to."""
+    """JSON list of the country codes that login codes may be sent to. It can only narrow the
+    choice, since users' numbers must be Norwegian.
+    """
 
     @field_validator("factor_keys", mode="before")
     @classmethod

@@ -12,6 +12,7 @@ from deploy.images.alarm_mail import json_object
 from deploy.images.site_settings import read_site
 from deploy.local.failure import CannotStart
 from deploy.local.settings_page import settings_classes
+from services.documents.archive.fiks_io.settings import FiksIoSettings
 
 
 def validate(path: Path) -> None:
@@ -52,3 +53,6 @@ def _problems(model: type[BaseSettings], site: Mapping[str, str]) -> Iterator[tu
             if each["loc"] and each["loc"][0] in values:
                 setting, *keys = map(str, each["loc"])
                 yield ".".join([setting.upper(), *keys]), each["msg"]
+            elif model is FiksIoSettings and site.get("ARCHIVE") == "fiks-io":
+                setting = "".join(map(str, each["loc"])).upper()
+                yield f"{setting} for ARCHIVE" if setting else "ARCHIVE", each["msg"]

@@ -268,6 +268,7 @@ def test_a_file_that_the_store_has_lost_raises_an_alarm(monkeypatch):
         "MAIL_CA=/etc/ca.pem",
         "SMTP_PORT=abc",
         "SMTP_TLS=ssl",
+        "ARCHIVE=fiks-io",
         "ALARMS_TO=kari",
         "INBOX={host}",
         'ALARMS_SMTP={"host": "localhost", "port": 99999}',

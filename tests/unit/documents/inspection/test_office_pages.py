@@ -108,8 +108,9 @@ def test_external_links_are_not_followed(tmp_path: Path) -> None:
 
 
 @pytest.mark.timeout(120 + 10 * FILES)
-def test_hostile_office_files_end_within_their_limits(capsys: pytest.CaptureFixture[str]) -> None:
+def test_hostile_office_files_end_within_their_limits(capsys, monkeypatch, tmp_path) -> None:
     """`HOSTILE_OFFICE` sets the count. Ten or more include the decompression bombs."""
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     originals = {"a.docx": docx_method(), "a.xlsx": xlsx_pressure_loss(), "a.odt": office.odt("x")}
     hostile = HostileFiles(originals, Random("20261224"))
     files = [hostile.next() for _ in range(FILES)]
@@ -128,6 +129,7 @@ def test_hostile_office_files_end_within_their_limits(capsys: pytest.CaptureFixt
 
     assert output.total() == FILES
     assert longest < DEADLINE_SECONDS + 5
-    assert not list(Path(tempfile.gettempdir()).glob("office-*")), "nothing stays behind"
+    assert pdf_of(docx_method(), "docx")
+    assert not list(tmp_path.glob("office-*")), "nothing stays behind"
     assert verdict("a.docx", docx_method()) == "accepted"
     assert isolation.idle.qsize() == 1

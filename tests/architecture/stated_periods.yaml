@@ -56,7 +56,7 @@ docs/behaviour/rules.md:
   at most a year ahead: services.cases.opinions.operations.opinions:LONGEST_WAIT
 docs/configuration.md:
   has been delayed for a minute: gateway.emergency.heartbeat:LATE
-  one mobile number in a day: services.identity.store.sends:DAY
+  or e-mail address in a day: services.identity.store.sends:DAY
 docs/deployment.md:
   deleted 30 days after they are found: services.documents.inspector.check_store:UNCLAIMED_RETENTION
 docs/limits.md:

@@ -138,7 +138,9 @@ def _conditions(request: ListTrailRequest) -> list[ColumnElement[bool]]:
         found.append(Audit.tag.startswith(request.tag, autoescape=True))
     if request.chain:
         reads = request.chain.replace("case:", "reads:", 1)
-        found.append(Audit.chain.in_([request.chain, reads]))
+        found.append(
+            Audit.chain.in_([request.chain, reads] if request.with_reads else [request.chain])
+        )
     if request.stream:
         tried = or_(*(Audit.tag.startswith(beginning) for beginning in TRIES))
         found.append(tried if request.stream == "tries" else ~tried)

@@ -81,10 +81,9 @@ class ListTrailRequest(Query[TrailPage]):
     tag: str = Field(default="", max_length=100)
     """Only tags with this prefix, such as `session_` or `standing_changed`."""
     chain: str = Field(default="", max_length=200)
-    """Return only this subject's audit hash chain, such as `case:...`, and verify all of it.
-
-    A case also has the chain `reads:...`, for the reads of its documents, which is included.
-    """
+    """Return only this subject's audit hash chain, such as `case:...`, and verify all of it."""
+    with_reads: bool = False
+    """With a case's `chain`, also return `reads:...`, which has the reads of its documents."""
     stream: TrailStream | None = None
     since: datetime | None = None
     until: datetime | None = None

@@ -120,11 +120,12 @@ def test_export_omits_removed_files_and_activity_in_the_other_portal(
 
 
 def test_audit_log_of_a_case_includes_who_read_its_documents(document_id):
-    def readers(case_id):
-        request = ListTrail(chain=f"case:{case_id}", tag="document_read")
+    def readers(case_id, *, with_reads=True):
+        request = ListTrail(chain=f"case:{case_id}", tag="document_read", with_reads=with_reads)
         return [entry.actor_id for entry in run_operation(request, AUDITOR).items]
 
     assert (readers(CASE), readers("another")) == ([KARI.user_id], [])
+    assert readers(CASE, with_reads=False) == [], "`chain` alone names one chain"
 
 
 def test_audit_log_names_an_access_request_by_its_reference(store):

@@ -63,7 +63,7 @@ async def show_audit_log(
         if meant is None:
             filters = _request_filters(typed)
             if typed.case.strip():
-                filters["chain"] = await _chain_of_case(caller, typed.case)
+                filters |= {"chain": await _chain_of_case(caller, typed.case), "with_reads": True}
             position = {"cursor": typed.cursor, "limit": PAGE_SIZE}
             found = await search_audit_logs(caller, validate(ListTrail, filters | position))
     except FAILURES as failure:

@@ -15,7 +15,9 @@ def list_trail(request: ListTrail, work: Work) -> TrailPage:
     if request.service in (None, "identity"):
         found = trail.page(work.session, work.actor.utility, request, chain_names)
     if not request.cursor:
-        fields = request.model_dump(mode="json", exclude={"cursor", "limit", "export"})
+        fields = request.model_dump(
+            mode="json", exclude={"cursor", "limit", "export", "with_reads"}
+        )
         filters = {name: value for name, value in fields.items() if value}
         chain = f"person:{work.actor.user_id}"
         if request.export:

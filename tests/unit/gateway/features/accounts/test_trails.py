@@ -12,13 +12,17 @@ from gateway.features.accounts.audit_logs import merge
 from gateway.platform.rpc import RemoteRefusal
 from gateway.ui.audit_labels import choices, key_of, tag_label
 from services.cases.contract.operations import privacy as cases
+from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.types.case import CasePage
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
 from services.documents.contract import operations as documents
 from services.documents.contract.operations import ListActivity
+from services.identity.contract.operations import trail as identity_trail
 from services.identity.contract.operations.trail import ListTrail, RecordExport
 from services.notify.contract.operations import housekeeping as notify
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.people import SIGRID, by_cookie
 
 NOON = datetime(2026, 5, 4, 12, tzinfo=UTC)
@@ -149,3 +153,13 @@ async def test_export_is_refused_while_a_service_is_down(
 async def test_own_activity_tolerates_an_outage_but_not_a_refusal(as_firm, bus, code, kind, status):
     bus.answer(ListActivity, RemoteRefusal(code, kind))
     assert (await as_firm.get("/api/v1/me/activity")).status_code == status
+
+
+@pytest.mark.anyio
+async def test_the_filter_for_a_case_and_its_export_include_document_reads(as_staff, bus):
+    bus.answer(ListCases, CasePage(items=[show_case(bus)]))
+    for service in (identity_trail, documents):
+        bus.answer(service.ListTrail, TrailPage(items=[], chains=[], next=None))
+    await as_staff.get("/sporing?service=documents&case=VA-2026-000001")
+    await as_staff.get("/api/v1/operator/audit.csv?service=documents&chain=case:1&with_reads=True")
+    assert [each.request.with_reads for each in bus.of(documents.ListTrail)] == [True, True]

@@ -82,13 +82,14 @@ def report(folder: Path) -> None:
 def find_tests(folder: Path, fault: Fault, root: Path = ROOT) -> list[str]:
     """Return the tests that may notice the fault, the likeliest first.
 
-    A constant or a cached query is evaluated only once, so the tests that cover the fault's lines
-    are followed by those that use its definition, and by those that cover the rest of its file.
+    A constant or a cached query is evaluated once in each process. The few tests that cover such
+    lines are followed by those that use the definition, and by those that cover the file.
     """
     by_line = _tests_by_line(folder, fault.path)
     covering = {test for line in fault.lines for test in by_line.get(line, ())}
-    using = set(_tests_using(folder, fault, root)) if covering else set()
-    in_file = set().union(*by_line.values()) if covering else set()
+    may_run_once = "" in covering or 0 < len(covering) <= len(list(folder.iterdir()))
+    using = set(_tests_using(folder, fault, root)) if may_run_once else set()
+    in_file = set().union(*by_line.values()) if may_run_once else covering
     topics = Path(fault.path).with_suffix("").parts
 
     def likelihood(test: str) -> tuple[bool, bool, int, int, str]:

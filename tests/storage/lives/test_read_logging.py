@@ -44,3 +44,12 @@ def test_each_recipient_of_an_owners_link_is_a_reader_of_its_own(life):
 
     log = life.town.shown(f"/sporing?service=cases&stream=tries&chain=case:{life.town.case_id}")
     assert re.findall(r"Eierens lenke \((\S+)\)", log) == ["to•••@liv.example", "en•••@liv.example"]
+
+
+def test_the_case_pages_audit_link_shows_who_opened_a_file(life):
+    town = life.town
+    town.get("a", f"/api/v1/documents/{town.entries()[0].document_id}/content")
+    page = town.get("staff", f"/saker/{town.case_id}?utvid").text
+    [link] = re.findall(r'href="(/sporing\?[^"]+)"', page)
+    entries = town.get("staff", link.replace("&amp;", "&")).text.partition("<tbody>")[2]
+    assert "Fil åpnet" in entries

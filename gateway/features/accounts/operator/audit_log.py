@@ -94,6 +94,7 @@ def _request_filters(typed: TrailFilters) -> dict[str, Any]:
         "tag": typed.what,
         "service": typed.service or None,
         "chain": typed.chain,
+        "with_reads": typed.chain.startswith("case:") and not typed.service,
         "stream": typed.stream or None,
         "since": _day(typed.since),
         "until": _day(typed.until, after=1),

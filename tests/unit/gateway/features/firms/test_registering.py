@@ -13,6 +13,7 @@ from services.chassis.messages import Nothing
 from services.identity.contract.operations.firms import LookUpFirm
 from services.identity.contract.operations.registration import (
     GetRegistration,
+    ProveMobile,
     RegisterFirm,
     ResendRegistrationCode,
 )
@@ -107,3 +108,11 @@ async def test_a_lookup_without_a_match_leaves_the_typed_name(client, bus):
     bus.answer(LookUpFirm, RegistryAnswer(source="enhetsregisteret", found=False))
     form = {"go": "lookup", "orgnr": "311153056", "firm.name": "Nystartet AS"}
     assert 'value="Nystartet AS"' in (await client.post("/registrer", data=form)).text
+
+
+async def test_a_shared_mobile_is_reported_when_it_is_verified_last(client, bus):
+    bus.answer(GetRegistration, proven(email=True))
+    bus.answer(ProveMobile, proven(email=True).model_copy(update={"warnings": ["mobile_in_use"]}))
+    page = await client.post("/registrer/r1", data={"code": "123456"}, follow_redirects=True)
+    assert "Mobil og e-post er bekreftet" in page.text
+    assert "Mobilnummeret brukes av flere" in page.text

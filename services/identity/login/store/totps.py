@@ -8,12 +8,15 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.logging import logger
 from services.identity.contract.errors import FactorNotFound, WrongCode
 from services.identity.login.model.factors import Totp
 from services.identity.login.rules import totp
 from services.identity.login.store import at_rest
 from services.identity.login.store.codes import COMPARED
 from services.identity.people.rules.lifetimes import TOTP_SETUP
+
+log = logger(__name__)
 
 
 def of_person(session: Session, person_id: str) -> Totp | None:
@@ -64,13 +67,18 @@ def use(session: Session, person_id: str, code: str, at: datetime, *, first: boo
 
     One conditional UPDATE advances the last used time step, so only one of several concurrent uses
     succeeds and older codes are rejected. Raises WrongCode for a wrong or used code, and
-    FactorNotFound if there is no app.
+    FactorNotFound if there is no app, or the site has lost the key that encrypted its secret.
     """
     found = of_person(session, person_id)
     if found is None or (found.confirmed_at is None) is not first:
         raise FactorNotFound
+    try:
+        key = at_rest.decrypt(person_id, found.sealed_key)
+    except at_rest.DecryptionError as error:
+        log.warning("factor_key_missing", person_id=person_id, setting="FACTOR_KEYS")
+        raise FactorNotFound from error
     COMPARED.labels("totp").inc()
-    step = totp.step_of(at_rest.decrypt(person_id, found.sealed_key), code, at)
+    step = totp.step_of(key, code, at)
     if step is None:
         raise WrongCode
     moved = session.execute(

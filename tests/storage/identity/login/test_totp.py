@@ -307,3 +307,10 @@ def test_a_replacement_key_lasts_fifteen_minutes(driver, nora, app) -> None:
     late = ConfirmTotp(code=code_of(pyotp.TOTP(secret)))
     assert isinstance(driver.refused(late, nora), FactorNotFound)
     assert driver.request(BeginTotp(replace=True), nora).secret != secret
+
+
+def test_an_app_is_not_found_after_the_sites_key_is_lost(driver, app, monkeypatch):
+    monkeypatch.setenv("FACTOR_KEYS", "ab" * 32)
+    identity_settings.cache_clear()
+    with pytest.raises(FactorNotFound):
+        driver.request(by_app(driver, code_of(app)))

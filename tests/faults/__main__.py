@@ -29,6 +29,8 @@ LINKED = (".venv", "node_modules")
 PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider")
 MAX_TESTS = 150
 """The maximum number of covering tests to run per fault before it counts as undetected."""
+SLOWEST = ("test_random_lives", "test_twin_lives", "test_missing_features", "editor_round_trip")
+"""Files that cover much and take minutes. They run last, if no other test notices the fault."""
 AIM = 0.9
 FAILED = re.compile(r"^(?:FAILED |ERROR |ImportError while loading conftest .*/)(tests/\S+)", re.M)
 
@@ -54,6 +56,7 @@ def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str
         # A folder's tests run together, so that they set up their shared fixtures once.
         folders = [Path(test).parent for test in tests]
         grouped = sorted(tests, key=lambda test: folders.index(Path(test).parent))
+        grouped.sort(key=lambda test: any(name in test for name in SLOWEST))
         command = [*PYTEST, "-x", "--tb=no", *grouped]
         ran = subprocess.run(
             command, cwd=copy, env=environment, capture_output=True, text=True, check=False

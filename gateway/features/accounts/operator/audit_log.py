@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-from datetime import datetime, timedelta
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
@@ -21,7 +20,7 @@ from gateway.ui.routes import operator_pages
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.chassis.messages import FieldError, InvalidRequest
-from services.chassis.norway import start_of_day
+from services.chassis.norway import Day, end_of_day, start_of_day
 from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.operations.trail import ListTrail
 from services.identity.contract.operations.users import ListUsers
@@ -47,6 +46,11 @@ class TrailFilters(BaseModel):
     since: str = Field(default="", max_length=10)
     until: str = Field(default="", max_length=10)
     cursor: str = Field(default="", max_length=100)
+
+
+class _Period(BaseModel):
+    since: Day | None
+    until: Day | None
 
 
 @router.get("/sporing")
@@ -84,20 +88,21 @@ async def show_audit_log(
         choices=choices(caller.language),
         chosen=_name_of(typed.person, found) if _ID.fullmatch(typed.person) else "",
         query=urlencode(active),
-        without_person=urlencode({k: v for k, v in active.items() if k not in ("person", "chain")}),
+        without_person=urlencode({k: v for k, v in active.items() if k != "person"}),
     )
 
 
 def _request_filters(typed: TrailFilters) -> dict[str, Any]:
+    period = validate(_Period, {"since": typed.since or None, "until": typed.until or None})
     return {
         "person_id": typed.person.strip(),
         "tag": typed.what,
         "service": typed.service or None,
         "chain": typed.chain,
-        "with_reads": typed.chain.startswith("case:") and not typed.service,
+        "with_reads": typed.chain.startswith("case:"),
         "stream": typed.stream or None,
-        "since": _day(typed.since),
-        "until": _day(typed.until, after=1),
+        "since": start_of_day(period.since) if period.since else None,
+        "until": end_of_day(period.until) if period.until else None,
     }
 
 
@@ -127,14 +132,3 @@ def _name_of(person_id: str, found: WholeTrail) -> str:
     now = {chain.chain: chain.name for chain in found.chains}.get(f"person:{person_id}", "")
     then = next((e.actor_name for e in found.items if e.actor_id == person_id), "")
     return now or then or person_id[-8:]
-
-
-def _day(text: str, *, after: int = 0) -> datetime | str | None:
-    """Parse a date and return midnight `after` days later. Invalid text is returned unchanged."""
-    if not text:
-        return None
-    try:
-        day = datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 - date only
-    except ValueError:
-        return text
-    return start_of_day(day + timedelta(days=after))

@@ -42,7 +42,7 @@ import:
     language: Language
 trail:
   title: Audit log
-  lead: Who has done or attempted what in the portal. Viewing this log is also logged.
+  lead: Who has done what in the portal, and who has tried to log in. Viewing this log is also logged.
   person: Person
   stream: Changes or views
   streams:

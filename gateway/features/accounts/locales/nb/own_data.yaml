@@ -42,7 +42,7 @@ import:
     language: Språk
 trail:
   title: Sporing
-  lead: Hvem som har gjort hva i portalen, og hvem som har prøvd. Oppslag her blir også loggført.
+  lead: Hvem som har gjort hva i portalen, og hvem som har prøvd å logge inn. Oppslag her blir også loggført.
   person: Person
   stream: Endringer eller lesing
   streams:

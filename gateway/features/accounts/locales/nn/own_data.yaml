@@ -42,7 +42,7 @@ import:
     language: Språk
 trail:
   title: Sporing
-  lead: Kven som har gjort kva i portalen, og kven som har prøvd. Oppslag her blir òg loggførte.
+  lead: Kven som har gjort kva i portalen, og kven som har prøvd å logge inn. Oppslag her blir òg loggførte.
   person: Person
   stream: Endringar eller lesing
   streams:

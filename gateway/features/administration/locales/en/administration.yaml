@@ -8,7 +8,7 @@ administration:
   contacts: Who firms can contact, and about what.
   staff: Who works here, and their permissions.
   setup: Settings for the whole utility.
-  trail: Who has done or attempted what.
+  trail: Who has done what, and who has tried to log in.
   running: Sent messages, and failed events waiting for a fix.
   group:
     casework: Casework

@@ -8,7 +8,7 @@ administration:
   contacts: Hvem foretakene kan kontakte, og om hva.
   staff: Hvem som arbeider her, og hva de kan gjøre.
   setup: Valg som gjelder hele vannverket.
-  trail: Hvem som har gjort hva, og hvem som har prøvd.
+  trail: Hvem som har gjort hva, og hvem som har prøvd å logge inn.
   running: Utsendinger, og hendelser som venter på at noe rettes.
   group:
     casework: Saksbehandling

@@ -8,7 +8,7 @@ administration:
   contacts: Kven føretaka kan kontakte, og om kva.
   staff: Kven som arbeider her, og kva dei kan gjere.
   setup: Val som gjeld heile vassverket.
-  trail: Kven som har gjort kva, og kven som har prøvd.
+  trail: Kven som har gjort kva, og kven som har prøvd å logge inn.
   running: Utsendingar, og hendingar som ventar på at noko blir retta.
   group:
     casework: Saksbehandling

@@ -7,7 +7,7 @@ security:
   ways_words: Set up more than one method so that you can still log in if you lose your phone.
   none: Not set up
   held: Your mobile number is new
-  held_words: For your security, you cannot change your login methods until {until}.
+  held_words: For your security, you cannot change your login methods, give others access or create API keys until {until}.
   everywhere: Log out everywhere
   everywhere_words: Ends all your sessions in both portals, including this one.
   events: Events

@@ -7,7 +7,7 @@ security:
   ways_words: Sett opp mer enn én måte, så står du ikke fast hvis telefonen blir borte.
   none: Ikke satt opp
   held: Mobilnummeret ditt er nytt
-  held_words: Av hensyn til sikkerheten kan du ikke endre innloggingsmåter før {until}.
+  held_words: Av hensyn til sikkerheten kan du ikke endre innloggingsmåter, gi andre tilgang eller lage API-nøkler før {until}.
   everywhere: Logg ut overalt
   everywhere_words: Avslutter alle økter i begge portalene, også denne.
   events: Hendelser

@@ -7,7 +7,7 @@ security:
   ways_words: Set opp meir enn éin måte, så står du ikkje fast om telefonen blir borte.
   none: Ikkje sett opp
   held: Mobilnummeret ditt er nytt
-  held_words: Av omsyn til sikkerheita kan du ikkje endre innloggingsmåtar før {until}.
+  held_words: Av omsyn til sikkerheita kan du ikkje endre innloggingsmåtar, gi andre tilgang eller lage API-nøklar før {until}.
   everywhere: Logg ut overalt
   everywhere_words: Avsluttar alle økter i begge portalane, denne òg.
   events: Hendingar

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -163,3 +164,26 @@ async def test_the_filter_for_a_case_and_its_export_include_document_reads(as_st
     await as_staff.get("/sporing?service=documents&case=VA-2026-000001")
     await as_staff.get("/api/v1/operator/audit.csv?service=documents&chain=case:1&with_reads=True")
     assert [each.request.with_reads for each in bus.of(documents.ListTrail)] == [True, True]
+
+
+@pytest.mark.parametrize(("name", "value"), [("chain", "case:1"), ("person", "ab" * 16)])
+@pytest.mark.anyio
+async def test_the_search_form_retains_the_chosen_case_or_person(as_staff, bus, name, value):
+    bus.answer(ListTrail, trail(1))
+    page = (await as_staff.get("/sporing", params={name: value})).text
+    [field] = re.findall(f'<input[^>]* name="{name}"[^>]*>', page)
+    assert f'value="{value}"' in field
+
+
+@pytest.mark.anyio
+async def test_a_cases_log_retains_the_reads_when_a_service_is_chosen(as_staff, bus):
+    for service in (identity_trail, documents):
+        bus.answer(service.ListTrail, TrailPage(items=[], chains=[], next=None))
+    await as_staff.get("/sporing?service=documents&chain=case:1")
+    assert [each.request.with_reads for each in bus.of(documents.ListTrail)] == [True]
+
+
+@pytest.mark.parametrize("query", ["until=9999-12-31", "since=0001-01-01"])
+@pytest.mark.anyio
+async def test_a_day_at_the_end_of_the_calendar_is_refused(as_staff, query):
+    assert (await as_staff.get(f"/sporing?{query}")).status_code == 422

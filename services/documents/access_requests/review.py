@@ -83,7 +83,7 @@ def review(work: Work, request: AccessRequest, *, lock: bool = False) -> list[Re
             shielding.scope if shielding else None,
             is_party=request.is_party,
             is_internal=row.direction == "internal",
-            may_reveal_another=shielding.along if shielding else _is_beside_shielding(work, row),
+            may_reveal_another=_may_reveal_another(work, row, shielding),
         )
         title = (shielding.public_title or untitled) if shielding else row.public_title
         return Reviewed(item, row, shielding, copy, whole_release, title)
@@ -94,6 +94,11 @@ def review(work: Work, request: AccessRequest, *, lock: bool = False) -> list[Re
     ]
 
 
-def _is_beside_shielding(work: Work, row: Document) -> bool:
-    """Every generated document has the address, which any shielding masks in the public journal."""
-    return row.upload_id is None and repetitions.has_shielding(work.session, row.case_id)
+def _may_reveal_another(work: Work, row: Document, shielding: Shielding | None) -> bool:
+    """Every generated document has the address, which any shielding masks in the public journal.
+
+    An uploaded file may have secrets of its own, even if it was shielded with another entry.
+    """
+    if row.upload_id:
+        return False
+    return shielding.along if shielding else repetitions.has_shielding(work.session, row.case_id)

@@ -11,6 +11,10 @@ from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.operations.staff_cases import CorrectRegistration
 from services.documents.contract.operations import ShieldDocument
+from services.documents.contract.operations.access_requests import (
+    AddRequestedDocuments,
+    RegisterAccessRequest,
+)
 from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.lives.other_cases import TO
 from tests.storage.lives.test_paper_cases import SHIELD
@@ -78,3 +82,17 @@ def test_a_firm_cannot_search_for_a_shielded_person(life, code):
 
     found = [len(life.call("b", ListCases(q=q)).items) for q in (TO["name"], case.number)]
     assert found == [0, 1]
+
+
+def test_a_scan_that_is_shielded_with_the_application_cannot_be_released_whole(life):
+    others = life.others
+    case = others.register("SAN", ago=0)
+    scan = add_document(life, case, TO["name"], "I")
+    life.town.portal.work(inspect_next_file)
+    life.town.settle()
+    [entry] = [x for x in others.entries(case) if x.record == "application"]
+    others.call(ShieldDocument(document_id=entry.document_id, **SHIELD))
+
+    request_id = others.call(RegisterAccessRequest(subject="Legeerklæringen")).request_id
+    request = others.call(AddRequestedDocuments(request_id=request_id, document_ids=[scan]))
+    assert [x.whole_release for x in request.documents] == ["forbidden"]

@@ -136,7 +136,15 @@ def derive(facts: Sequence[Fact]) -> Meter:
     counted = [*(each for each in confirmed if each not in counted), *counted]
     reading, read_on = _last_reading(counted, facts, _undated(facts, meter))
     is_imported = not all(each.is_from_case for each in facts)
+    meter = meter._replace(removed_on=_day_of_removal(meter, facts))
     return meter._replace(reading=reading, read_on=read_on, is_imported=is_imported)
+
+
+def _day_of_removal(meter: Meter, facts: Sequence[Fact]) -> date | None:
+    """Of several days for one removal, the last correction counts, and otherwise the earliest."""
+    first = meter.removed_on
+    days = (x.removed_on for x in reversed(facts) if x.is_correction)
+    return first and next((day for day in days if day and day >= first), first)
 
 
 def _is_next_reading(earlier: Fact, row: Fact) -> bool:
@@ -310,6 +318,8 @@ def why_ignored(row: Fact, meter: Meter) -> tuple[str, str] | None:
 def _contradiction(row: Fact, meter: Meter) -> tuple[str, str] | None:
     if bool(row.removed_on) != bool(meter.removed_on):
         return "removed_on", "meter_was_removed" if meter.removed_on else "meter_used_later"
+    if row.is_correction and row.removed_on != meter.removed_on:
+        return "removed_on", "meter_used_later"
     if not (row.place == meter.place or meter.place.may_be(row.place)):
         return "address", "meter_moved_later"
     return None

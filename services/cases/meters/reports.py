@@ -14,6 +14,8 @@ from services.cases.model import Case
 
 VOID: frozenset[Status] = ENDED - {"closed"}
 """Statuses in which a case's report no longer counts, so that it can be sent again."""
+NOT_GRANTED = ("refused", "dismissed")
+"""Outcomes that also void a report when the case has since been closed or appealed."""
 MAX_REPORTS = 10
 """How many of a meter's latest reports are read per field."""
 
@@ -23,6 +25,12 @@ class MeterReport(NamedTuple):
 
     case: Case
     fitted: bool
+
+
+def is_void(case: Case) -> bool:
+    """Return whether the case's answers no longer count. `select_reports` has the same rule."""
+    outcome = case.decision and case.decision.outcome
+    return case.status in VOID or case.stage == "not_accepted" or outcome in NOT_GRANTED
 
 
 def find_last_report(session: Session, case: Case, number: str) -> MeterReport | None:
@@ -51,6 +59,7 @@ def select_reports(case: Case, field: str, number: str) -> Select[Case]:
             literal_column(f"meter_key(form ->> '{field}')") == func.meter_key(number),
             Case.status.not_in(VOID),
             Case.stage.is_distinct_from("not_accepted"),
+            func.coalesce(literal_column("decision ->> 'outcome'"), "").not_in(NOT_GRANTED),
         )
         .order_by(Case.submitted_at.desc())
     )

@@ -25,7 +25,7 @@ from services.cases.contract.types.properties import (
     PropertySurvey,
     SeparatorDuty,
 )
-from services.cases.meters.reports import VOID
+from services.cases.meters.reports import is_void
 from services.cases.model import Case
 from services.cases.properties import store
 
@@ -53,8 +53,7 @@ class TypedCase:
     @property
     def counts(self) -> bool:
         """Whether its answers describe the property: it is submitted, and not void."""
-        row = self.row
-        return bool(row.submitted_at) and row.status not in VOID and row.stage != "not_accepted"
+        return bool(self.row.submitted_at) and not is_void(self.row)
 
 
 def case_of(row: Case) -> PropertyCase:

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from services.cases.contract.operations.drafts import CheckCase, SubmitCase, WithdrawCase
-from services.cases.contract.operations.endings import AcceptNotice
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.forms import AnswerWarning
 from services.cases.meters.reports import select_reports
@@ -144,3 +144,9 @@ def test_a_distant_route_is_not_questioned_if_a_property_has_no_position(driver:
     route = [[{"lat": 60.395, "lon": 5.31}, {"lat": 60.395, "lon": 5.33}]]
     draft = driver.draft("SAN", properties=places, route=route)
     assert "route" not in [each.field for each in warnings(driver, draft)]
+
+
+def test_a_refused_swap_does_not_count_once_it_is_closed(driver):
+    case = driver.decided("VMAL", "refused", **swap())
+    driver.request(CloseCase(case_id=case.case_id, reason="Ferdig", sure=True), CASEWORKER)
+    assert codes(driver, swap()) == {}

@@ -8,7 +8,7 @@ import pytest
 
 from services.cases.contract.operations.completion import DeliverCompletion, DeliverItem
 from services.cases.contract.operations.drafts import WithdrawCase
-from services.cases.contract.operations.endings import AcceptNotice
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.operations.properties import GetPropertyHistory
 from services.cases.contract.types.properties import PropertyHistory
 from services.cases.properties import store
@@ -159,3 +159,10 @@ def test_only_a_notice_that_is_accepted_without_a_decision_is_shown_as_noted(dri
 def test_the_survey_of_a_draft_is_not_listed(driver):
     driver.draft("PLUG", properties=HERE, survey=["plugg.pdf"])
     assert history(driver, FIRM).surveys == []
+
+
+@pytest.mark.parametrize("outcome", ["refused", "dismissed"])
+def test_a_case_that_was_not_granted_adds_no_separator_once_it_is_closed(driver, outcome):
+    case = driver.decided("PASL-FETT", outcome, properties=HERE)
+    driver.request(CloseCase(case_id=case.case_id, reason="Ferdig", sure=True), CASEWORKER)
+    assert history(driver).separators == []

@@ -51,7 +51,7 @@ reason:
   appeal_late: The appeal was late. A manager decides whether it will be considered.
   appeal_not_sent_on: The appeal has not been sent to the appeal body.
   already_started: The start of work has already been reported.
-  not_yet: The deadline has not passed yet.
+  not_yet: It is too early for this.
 refusal:
   CaseChanged: "The case has changed since you opened this page: the applicant has submitted something, or the proposal has changed. Review it again first."
   LimitPassed: The deadline has passed or is not running, so it cannot be extended.

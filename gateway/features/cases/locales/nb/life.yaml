@@ -51,7 +51,7 @@ reason:
   appeal_late: Klagen kom for sent. En leder avgjør om den skal behandles.
   appeal_not_sent_on: Klagen er ikke sendt til klageinstansen.
   already_started: Oppstart er meldt.
-  not_yet: Tiden er ikke ute.
+  not_yet: Det er for tidlig å gjøre dette.
 refusal:
   CaseChanged: "Saken er endret etter at du åpnet siden: søkeren har sendt noe, eller forslaget er et annet. Les den på nytt først."
   LimitPassed: Fristen er ute eller løper ikke, og kan ikke forlenges.

@@ -51,7 +51,7 @@ reason:
   appeal_late: Klaga kom for seint. Ein leiar avgjer om ho skal handsamast.
   appeal_not_sent_on: Klaga er ikkje send til klageinstansen.
   already_started: Oppstart er meld.
-  not_yet: Tida er ikkje ute.
+  not_yet: Det er for tidleg å gjere dette.
 refusal:
   CaseChanged: "Saka er endra etter at du opna sida: søkjaren har sendt noko, eller forslaget er eit anna. Les ho på nytt først."
   LimitPassed: Fristen er ute eller går ikkje, og kan ikkje forlengjast.

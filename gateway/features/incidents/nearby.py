@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from typing import Literal
 
 from fastapi import Request
+from pydantic import ValidationError
 
 from gateway.features.addresses.search import find_local
 from gateway.platform.addresses.models import AddressQuery
@@ -72,7 +74,8 @@ async def surroundings(
 async def _query(request: Request, caller: Caller, incident: IncidentView) -> ListWorkNearby | None:
     """Use the incident's position, or else its address if the register has one exact match."""
     if incident.lat is not None and incident.lon is not None:
-        return ListWorkNearby(lat=incident.lat, lon=incident.lon)
+        with suppress(ValidationError):  # a report is accepted with a position outside Norway too
+            return ListWorkNearby(lat=incident.lat, lon=incident.lon)
     address = incident.report.place.address
     if len(address) > MAX_ADDRESS_LENGTH or not any(map(str.isdigit, address)):
         return None

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from gateway.features.documents.operator import redaction
@@ -10,6 +12,7 @@ from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.types.deficiencies import MissingItem
 from tests.storage.lives.other_cases import days
+from tests.storage.lives.test_water_left_off import reported
 
 
 @pytest.mark.parametrize(
@@ -73,3 +76,22 @@ def test_map_features_need_a_valid_box(life, box):
 
 def test_an_unknown_export_is_not_an_empty_file(life):
     assert life.town.get("staff", "/api/v1/operator/meter-exports/7.xlsx").status_code == 404
+
+
+def test_no_read_route_fails_on_the_longest_id_that_the_api_accepts(life, reader):
+    failed = [
+        (who, route)
+        for route in reader.routes
+        if "{" in route
+        for who in ("staff", "a")
+        if life.town.get(who, re.sub("{.*?}", "0" * 100, route)).status_code == 500
+    ]
+    assert failed == []
+
+
+def test_an_incident_with_a_position_abroad_can_be_handled(life, reader):
+    reference = reported(life, lat=5.32, lon=60.39)
+    routes = [x for x in reader.routes if re.findall("{.*?}", x) == ["{reference}"]]
+    replies = {x: life.town.get("staff", x.format(reference=reference)) for x in routes}
+    assert [x for x, reply in replies.items() if reply.is_server_error] == []
+    assert "Kaien 2" in replies["/hendelser/{reference}"].text

@@ -104,4 +104,4 @@ class GetOrderNotice(Query[PublicNotices]):
 
     access = staff(*NOTICE_AUTHORS)
 
-    order_id: str = Field(max_length=64)
+    order_id: str = Field(max_length=100)

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from services.notify.contract.types.public_notices import WhichNotices
 from services.notify.public_notices.model import PublicNotice, ShutOff
+from services.notify.public_notices.rules import PLANNED
 
 Found = tuple[PublicNotice, bool]
 _IS_PUBLIC = PublicNotice.published_at.is_not(None)
@@ -132,7 +133,13 @@ def holding(session: Session, utility: str, at: datetime) -> Sequence[PublicNoti
 def other_closures(session: Session, notice: PublicNotice, at: datetime) -> list[PublicNotice]:
     """Return the notices of other disruptions that say that the water is off now."""
     current = holding(session, notice.utility, at)
-    return [x for x in current if x.kind == "acute_closure" and x.matter != notice.matter]
+    return [x for x in current if _says_off(x, at) and x.matter != notice.matter]
+
+
+def _says_off(notice: PublicNotice, at: datetime) -> bool:
+    if notice.kind in PLANNED and notice.starts_at and notice.ends_at:
+        return notice.starts_at <= at < notice.ends_at
+    return notice.kind == "acute_closure"
 
 
 def lock_to_alert(session: Session, at: datetime, first: Collection[str]) -> PublicNotice | None:

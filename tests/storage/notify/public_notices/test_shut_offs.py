@@ -327,3 +327,13 @@ def test_end_that_staff_wrote_outlasts_a_withdrawn_turn_on(drafted: Driver) -> N
 def test_draft_that_becomes_a_flood_notice_needs_an_end(drafted: Driver) -> None:
     with pytest.raises(InvalidRequest):
         edit(drafted, kind="flood")
+
+
+@pytest.mark.parametrize(("hour", "is_back"), [(8, True), (10, False), (12, True)])
+def test_water_is_not_back_during_another_planned_closure(announced, hour, is_back):
+    window = {"starts_at": at(6, 9), "ends_at": at(6, 11), "shapes": notices(announced)[0].shapes}
+    write_and_publish(announced, WritePublicNotice(kind="planned_closure", area="Torget", **window))
+    texts(announced)
+    set_time(announced, at(6, hour))
+    announced.consume(changed(11, "restored"))
+    assert bool(texts(announced)) is is_back

@@ -14,6 +14,7 @@ from services.cases.contract.events.completion import (
 )
 from services.cases.contract.types.completion import ChecklistItem
 from services.cases.domain.inspections import needs_reinspection
+from services.cases.model import CaseHistory
 from services.cases.store import cases, orders
 
 
@@ -55,7 +56,17 @@ def replace(case: LockedCase) -> None:
     if row.is_completed and row.completion_letter_at:
         closing = cases.find_last_closing(case.work.session, row.id)
         if closing:
-            order(case, closed_by=closing.by_name, closed_at=closing.at)
+            order_after(case, closing)
+
+
+def order_after(case: LockedCase, closing: CaseHistory) -> None:
+    """Order the letter for an earlier closing. Whoever accepts a finished notice also closes it."""
+    step = closing
+    if closing.by_audience == "system":
+        steps = reversed(cases.list_history(case.work.session, case.row.id))
+        step = next((each for each in steps if each.action == "accept_notice"), closing)
+    closed_by = "" if step.by_audience == "system" else step.by_name
+    order(case, closed_by=closed_by, closed_at=closing.at)
 
 
 def _reviewed(item: ChecklistItem) -> ReviewedItem:

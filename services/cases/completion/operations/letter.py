@@ -24,5 +24,5 @@ def order_completion_letter(request: OrderCompletionLetter, work: Work) -> CaseV
     if closing is None:
         raise ActionNotOpen(action="order_completion_letter", status=row.status, reason="status")
     if row.completion_letter_at is None:
-        completion_letter.order(case, closed_by=closing.by_name, closed_at=closing.at)
+        completion_letter.order_after(case, closing)
     return case.view()

@@ -15,6 +15,7 @@ from services.cases.contract.operations.completion import (
     TakeBackFile,
 )
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenCase
+from services.cases.contract.operations.meters import ReportMeterWork
 from services.cases.contract.types.case import CaseView
 from services.cases.model import Case
 from services.chassis.db.transaction import begin
@@ -122,3 +123,15 @@ def test_closing_asks_for_no_confirmation_without_orders(
         case_id=approved.case_id, check_orders=True, check_water=True, check_turned_on=True
     )
     assert driver.request(approval, CASEWORKER).completed
+
+
+def test_a_replacement_letter_has_the_first_ones_signature(driver):
+    by_hand = driver.submitted("VMAL", **swap())
+    driver.request(AcceptNotice(case_id=by_hand.case_id), CASEWORKER)
+    switch(driver)
+    by_rule = submit_scanned(driver, **swap("11112222", "33334444"))
+    for case, number in ((by_hand, "5555"), (by_rule, "6666")):
+        driver.request(
+            ReportMeterWork(case_id=case.case_id, new_meter_number=number, sure=True), CASEWORKER
+        )
+    assert [each["closed_by"] for each in summaries(driver)] == [CASEWORKER.name, ""] * 2

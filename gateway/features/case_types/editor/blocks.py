@@ -9,6 +9,8 @@ from gateway.features.case_types.editor.content import CONDITIONS, Part, fields_
 from services.cases.contract.types.type_drafts import SharedBlock, SharedParts
 
 WORDING = ("label", "help")
+TEXT_TYPES = frozenset({"text", "long_text"})
+"""The only types between which a shared field may change."""
 
 
 def add_block(content: Part, step: Part, block: SharedBlock, names: Collection[str]) -> list[Part]:
@@ -34,7 +36,7 @@ def origin_of(field: Part, parts: SharedParts) -> tuple[str, Part] | None:
     """Return the name of the block that has this field, and the block's version of it."""
     for block in parts.blocks:
         shared = find(block.fields, "name", field["name"])
-        if shared and shared["type"] == field["type"]:
+        if shared and {shared["type"], field["type"]} in ({field["type"]}, TEXT_TYPES):
             return block.name, shared
     return None
 

@@ -6,7 +6,7 @@ from copy import deepcopy
 from dataclasses import dataclass
 from typing import get_args
 
-from gateway.features.case_types.editor.blocks import origin_of
+from gateway.features.case_types.editor.blocks import TEXT_TYPES, origin_of
 from gateway.features.case_types.editor.content import (
     DECIDING_TYPES,
     FIELD_PREFIX,
@@ -26,7 +26,6 @@ from services.cases.contract.types.type_drafts import SharedParts
 
 COLUMN_TYPES = ("text", "number", "date", "yes_no", "choice", "orgnr", "email", "mobile")
 DEFAULT_LENGTH = {"text": 200, "long_text": 4000}
-TEXT_TYPES = frozenset(DEFAULT_LENGTH)
 LONGEST_ANSWER = 20_000
 MAX_ROWS = 100
 MAX_ITEMS = 100

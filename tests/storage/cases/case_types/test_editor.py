@@ -266,3 +266,10 @@ async def test_a_client_of_the_utilitys_own_kind_is_a_person(
     client = driver.submitted(owner_kind="et_sameie").client
     assert client is not None
     assert client.kind == "person"
+
+
+async def test_a_shared_text_stays_a_text_after_its_length_has_changed(garden):
+    page = address(CODE, "/sporsmal", felt="place_description")
+    await garden.save(page, {"q.type": "text", "q.max_length": "200"})
+    refused = await (await garden.form(page)).post({"q.type": "number"})
+    assert "beholder typen svar" in refused.text

@@ -47,7 +47,7 @@ def test_errors_in_a_200_response_name_the_account_or_the_recipient(sveve: Sandb
 
 
 def test_no_text_asks_for_a_reply_which_sveve_would_not_deliver(sveve: Sandbox) -> None:
-    asks = re.compile("(?:Svar|Reply) 1")
+    asks = re.compile("(?:svar|reply) 1", re.IGNORECASE)
     files = (ROOT / "services/notify/delivery/messages").glob("*/??.yaml")
     pages = [text for file in files if asks.search(text := file.read_text())]
     for text in pages:

@@ -31,6 +31,8 @@ WITHOUT_REPLY = {
     "Reply 1 to": "Use the link to",
     " Svar 1 når du har sett dette.": "",
     " Reply 1 when you see this.": "",
+    ", eller svar 1": "",
+    ", or reply 1": "",
 }
 """Replacements in the duty centre's SMS. Sveve sends from a name, to which nobody can reply."""
 

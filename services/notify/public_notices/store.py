@@ -8,6 +8,8 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, and_, func, literal, or_, select, tuple_
 from sqlalchemy.orm import Session
 
+from services.chassis.clock import OSLO
+from services.chassis.norway import end_of_day
 from services.notify.contract.types.public_notices import WhichNotices
 from services.notify.public_notices.model import PublicNotice, ShutOff
 from services.notify.public_notices.rules import PLANNED
@@ -137,8 +139,8 @@ def other_closures(session: Session, notice: PublicNotice, at: datetime) -> list
 
 
 def _says_off(notice: PublicNotice, at: datetime) -> bool:
-    if notice.kind in PLANNED and notice.starts_at and notice.ends_at:
-        return notice.starts_at <= at < notice.ends_at
+    if notice.kind in PLANNED and (start := notice.starts_at):
+        return start <= at < (notice.ends_at or end_of_day(start.astimezone(OSLO).date()))
     return notice.kind == "acute_closure"
 
 

@@ -47,6 +47,8 @@ def words_for(work: Work, notice: PublicNotice, *, postponed: bool = False) -> W
     earlier = [x for x, _ in store.published_of(session, notice.utility, notice.matter, work.now)]
     if notice.kind == "closure_cancelled":
         start = next((each.starts_at for each in earlier if each.kind in PLANNED), None)
+        corrected = (x for x in earlier if notice.correction and x.notice_id == notice.follows)
+        postponed = postponed or any(map(is_postponement, corrected))
         return write(*content, called_off=start, postponed=postponed)
     shapes = [ring for each in (notice, *earlier) for ring in each.shapes]
     still_off = {
@@ -56,6 +58,11 @@ def words_for(work: Work, notice: PublicNotice, *, postponed: bool = False) -> W
     }
     boiling = store.areas_to_boil(session, notice.utility, work.now)
     return write(*content, boiling=boiling, still_off=sorted(still_off))
+
+
+def is_postponement(notice: PublicNotice) -> bool:
+    """Return whether a new time will follow. Only its text tells this from a cancellation."""
+    return notice.title == write(notice.kind, notice.area, None, None, postponed=True).title
 
 
 def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:

@@ -23,7 +23,7 @@ from services.notify.public_notices import areas, store
 from services.notify.public_notices.model import PublicNotice, ShutOff
 from services.notify.public_notices.rules import PLANNED, RULES
 from services.notify.public_notices.texts import with_retraction
-from services.notify.publishing.release import chain_of, release, words_for
+from services.notify.publishing.release import chain_of, is_postponement, release, words_for
 
 SCHEDULED = frozenset({"confirmed", "off"})
 """The phases in which the order has a time that may be announced."""
@@ -70,7 +70,7 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
         return
     if notice is not None and notice.kind not in FOLLOWED:
         return
-    if notice is None or (is_public and notice.writer_id and RULES[notice.kind].ends_matter):
+    if notice is None or (is_public and _is_ended_by_staff(notice)):
         # If staff have discarded or ended the notice, only a new time is a reason to ask again.
         is_moved = outage.phase == "confirmed" and applied[0] != order.starts_at
         if outage.phase in SCHEDULED and (was not in SCHEDULED or is_moved):
@@ -81,6 +81,10 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
             _follow_up(work, order, notice, applied, was)
     else:
         _update_draft(work, order, notice, applied)
+
+
+def _is_ended_by_staff(notice: PublicNotice) -> bool:
+    return bool(notice.writer_id) and RULES[notice.kind].ends_matter and not is_postponement(notice)
 
 
 def _draft(work: Work, order: ShutOff, outage: Outage, area: str) -> None:

@@ -337,3 +337,32 @@ def test_water_is_not_back_during_another_planned_closure(announced, hour, is_ba
     set_time(announced, at(6, hour))
     announced.consume(changed(11, "restored"))
     assert bool(texts(announced)) is is_back
+
+
+def test_a_corrected_postponement_remains_one_and_gets_its_new_time(announced):
+    announced.consume(changed(11, "postponed"))
+    texts(announced)
+    wrong = {"follows": notices(announced)[0].notice_id, "correction": True}
+    write_and_publish(
+        announced,
+        WritePublicNotice(
+            kind="closure_cancelled", area="Torget", shapes=notices(announced)[0].shapes, **wrong
+        ),
+    )
+    [correction] = texts(announced)
+    assert "Stengingen er utsatt: Torget" in correction
+    announced.consume(changed(12, starts_at=at(7, 8)))
+    [new_time] = texts(announced)
+    assert "Ny tid for stengingen" in new_time
+
+
+@pytest.mark.parametrize(("day", "is_back"), [(6, False), (7, True)])
+def test_a_planned_shut_off_without_an_end_counts_on_its_own_day(announced, day, is_back):
+    area = {"area": "Torget", "shapes": notices(announced)[0].shapes}
+    set_time(announced, at(day, 10))
+    leak = write_and_publish(announced, WritePublicNotice(kind="acute_closure", **area))
+    texts(announced)
+    write_and_publish(
+        announced, WritePublicNotice(kind="water_back", follows=leak.notice_id, **area)
+    )
+    assert bool(texts(announced)) is is_back

@@ -21,7 +21,7 @@ docs/archive.md:
 docs/behaviour/accounts.md:
   erased an hour later: services.identity.practice.rules:ERASED_AFTER
 docs/behaviour/case-page.md:
-  open until 60 seconds after: services.cases.search.store.presence:LIFETIME
+  for at most 60 seconds after: services.cases.search.store.presence:LIFETIME
 docs/behaviour/emergencies.md:
   5 minutes at severity 1: services.notify.on_call.rules.escalation:ESCALATE_AFTER[1]
   15 minutes at severity 2: services.notify.on_call.rules.escalation:ESCALATE_AFTER[2]

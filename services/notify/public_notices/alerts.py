@@ -76,10 +76,13 @@ def count(work: Work, notice: PublicNotice) -> int:
 def _concerned(
     work: Work, notice: PublicNotice, rings: list[areas.Ring], near: Sequence[Subscription]
 ) -> list[Subscription]:
-    """Return the subscriptions in the area. The water is not back where another closure lasts."""
+    """Return the subscriptions in the area. The water is not back where another closure lasts.
+
+    A closure that is only planned excludes nobody, since no "water is back" may ever follow it.
+    """
     is_back = notice.kind == "water_back"
     others = store.other_closures(work.session, notice, work.now) if is_back else []
-    still_off = [ring for each in others for ring in each.shapes]
+    still_off = [ring for each in others if each.kind == "acute_closure" for ring in each.shapes]
     return [
         each
         for each in near

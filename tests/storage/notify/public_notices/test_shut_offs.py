@@ -330,13 +330,14 @@ def test_draft_that_becomes_a_flood_notice_needs_an_end(drafted: Driver) -> None
 
 
 @pytest.mark.parametrize(("hour", "is_back"), [(8, True), (10, False), (12, True)])
-def test_water_is_not_back_during_another_planned_closure(announced, hour, is_back):
+def test_water_is_back_names_a_planned_closure_that_is_running(announced, hour, is_back):
     window = {"starts_at": at(6, 9), "ends_at": at(6, 11), "shapes": notices(announced)[0].shapes}
     write_and_publish(announced, WritePublicNotice(kind="planned_closure", area="Torget", **window))
     texts(announced)
     set_time(announced, at(6, hour))
     announced.consume(changed(11, "restored"))
-    assert bool(texts(announced)) is is_back
+    [text] = texts(announced)
+    assert ("Torget" not in text) is is_back
 
 
 def test_a_corrected_postponement_remains_one_and_gets_its_new_time(announced):
@@ -365,4 +366,5 @@ def test_a_planned_shut_off_without_an_end_counts_on_its_own_day(announced, day,
     write_and_publish(
         announced, WritePublicNotice(kind="water_back", follows=leak.notice_id, **area)
     )
-    assert bool(texts(announced)) is is_back
+    [text] = texts(announced)
+    assert ("Storgata" not in text) is is_back

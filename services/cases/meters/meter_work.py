@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 from services.cases.case import records
@@ -22,9 +22,11 @@ from services.cases.domain.transitions.base import BUILDING
 from services.cases.meters import register, swaps
 from services.cases.meters.model import MeterJob
 from services.cases.meters.warnings import about_meters
+from services.cases.model import Case
 from services.cases.store import access, submissions
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.editing import version_of
+from services.chassis.norway import start_of_day
 
 LONG_BEFORE = timedelta(days=90)
 FINAL_READING: Texts = {"nb": "Siste avlesning", "nn": "Siste avlesing", "en": "Last reading"}
@@ -104,7 +106,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
         if done_on < local_day(row.begun_at) - LONG_BEFORE and not request.sure:
             raise InvalidRequest(errors=[FieldError(field="sure", code="meter_date_early")])
         rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
-        job.done_on, row.completed_on = done_on, row.completed_on and done_on
+        _move_work(row, job, done_on)
     if job:
         _settle(case, job, is_changed=bool(rows), sure=request.sure)
     missing = job.missing if job else swaps.missing_answers(case)
@@ -121,6 +123,14 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     elif allowed.is_doubted or (allowed.is_waiting and job and not job.is_waiting):
         case.note("confirm_meter_work", {}, internal=True)
         case.work.record("meter_work_confirmed", chain=f"case:{row.id}", facts={})
+
+
+def _move_work(row: Case, job: MeterJob, done_on: date) -> None:
+    """Set the day of the work. A start on the old day, or after the new one, moves with it."""
+    started_on = row.started_at and local_day(row.started_at)
+    if started_on and (started_on == row.completed_on or started_on > done_on):
+        row.started_at = start_of_day(done_on)
+    job.done_on, row.completed_on = done_on, row.completed_on and done_on
 
 
 def _settle(case: LockedCase, job: MeterJob, *, is_changed: bool, sure: bool) -> None:

@@ -159,9 +159,9 @@ def report_meter_work(request: ReportMeterWork, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     if case.by_firm and not work.actor.firm_approved:
         raise FirmNotApproved
-    stated = letter_summary.answers(case)
+    stated = letter_summary.answers(case), case.row.completed_on
     meter_work.report(case, request)
-    if letter_summary.answers(case) != stated:
+    if (letter_summary.answers(case), case.row.completed_on) != stated:
         completion_letter.replace(case)
     return case.view()
 

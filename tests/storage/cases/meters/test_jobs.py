@@ -23,6 +23,7 @@ from services.cases.contract.operations.meters import (
     ListWaitingMeterJobs,
     ReportMeterWork,
 )
+from services.cases.domain.deadlines import local_day
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.meter_forms import day, swap
 from tests.storage.cases.meters.test_register import OTHER_ADMINISTRATOR, ROW, UNAPPROVED, load
@@ -258,3 +259,13 @@ def test_a_returned_meter_does_not_bring_back_a_dismissed_job_that_lacks_a_numbe
     driver.request(DismissMeterJob(case_id=case.case_id), CASEWORKER)
     return_meter(driver, closed, 1234)
     assert waiting(driver) == {}
+
+
+def test_a_corrected_day_moves_the_start_of_the_work_and_replaces_the_letter(driver):
+    case = accepted(driver)
+    for days in (-20, -10):
+        corrected = driver.request(report(case, done_on=day(days)), CASEWORKER)
+        assert str(local_day(corrected.started_at)) == day(days)
+        assert driver.published("completion_letter_ordered")[-1]["summary"]["completed_on"] == day(
+            days
+        )

@@ -211,3 +211,9 @@ def test_the_reporter_sees_that_the_water_is_left_off_until_it_is_on(life, leak)
     assert "Vannet er fortsatt stengt" in life.town.shown(receipt, "")
     leak.do(RecordWaterOn)
     assert "Vannet er fortsatt stengt" not in life.town.shown(receipt, "")
+
+
+def test_correcting_a_report_says_that_its_position_does_not_follow_the_address(life):
+    references = reported(life), reported(life, lat=60.35, lon=5.27)
+    forms = [life.town.shown(f"/ny-hendelse?hendelse={each}") for each in references]
+    assert ["følger ikke adressen" in each for each in forms] == [False, True]

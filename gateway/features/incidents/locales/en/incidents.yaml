@@ -167,6 +167,7 @@ phoned:
   name: Who is calling?
   role: Role
   save: Save incident
+  has_position: The report has a position, which does not follow the address. If the place was wrong, also move the point or clear the coordinates.
   of_call: Record what the call is about
   correct: Edit report
   correct_words: The previous text stays in the log. No one is called.

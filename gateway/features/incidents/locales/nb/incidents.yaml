@@ -167,6 +167,7 @@ phoned:
   name: Hvem ringer?
   role: Rolle
   save: Lagre hendelsen
+  has_position: Meldingen har en posisjon, og den følger ikke adressen. Var stedet feil, må du også flytte punktet eller slette koordinatene.
   of_call: Skriv ned hva det gjelder
   correct: Endre meldingen
   correct_words: Det som sto der, blir stående i loggen. Ingen blir ringt.

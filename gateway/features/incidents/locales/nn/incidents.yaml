@@ -167,6 +167,7 @@ phoned:
   name: Kven ringjer?
   role: Rolle
   save: Lagre hendinga
+  has_position: Meldinga har ein posisjon, og han følgjer ikkje adressa. Var staden feil, må du òg flytte punktet eller slette koordinatane.
   of_call: Skriv ned kva det gjeld
   correct: Endre meldinga
   correct_words: Det som stod der, blir ståande i loggen. Ingen blir ringde.

@@ -19,7 +19,7 @@ refusal:
   InternalFault: Something went wrong on our side. Try again shortly.
   NoSuchParkedEvent: We cannot find the event to retry.
   WrongLogin: The email address or password is incorrect.
-  BlockedByFirm: Your firm has blocked your account.
+  BlockedByFirm: Your access to the firm has been blocked.
   LoginExpired: Your login timed out. Start again.
   SessionEnded: You have been logged out. Log in again.
   WrongCode: The code is incorrect.

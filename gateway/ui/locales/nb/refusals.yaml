@@ -19,7 +19,7 @@ refusal:
   InternalFault: Noe gikk galt hos oss. Prøv igjen om litt.
   NoSuchParkedEvent: Vi finner ikke hendelsen som skulle behandles på nytt.
   WrongLogin: E-postadressen eller passordet er feil.
-  BlockedByFirm: Foretaket har sperret brukeren din.
+  BlockedByFirm: Tilgangen din til foretaket er sperret.
   LoginExpired: Innloggingen tok for lang tid. Begynn på nytt.
   SessionEnded: Du er logget ut. Logg inn igjen.
   WrongCode: Koden er feil.

@@ -19,7 +19,7 @@ refusal:
   InternalFault: Noko gjekk gale hos oss. Prøv igjen om litt.
   NoSuchParkedEvent: Vi finn ikkje hendinga som skulle handsamast på nytt.
   WrongLogin: E-postadressa eller passordet er feil.
-  BlockedByFirm: Føretaket har sperra brukaren din.
+  BlockedByFirm: Tilgangen din til føretaket er sperra.
   LoginExpired: Innlogginga tok for lang tid. Begynn på nytt.
   SessionEnded: Du er logga ut. Logg inn igjen.
   WrongCode: Koden er feil.

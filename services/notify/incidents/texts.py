@@ -35,6 +35,20 @@ def gathered_values(report: EmergencyReport, count: int, link: str) -> dict[str,
     return {**named, "more": word("page.more", "nb", count=count - 1)}
 
 
+def replaced_text(before: EmergencyReport, after: EmergencyReport) -> str:
+    """Return a corrected report's former place and description, and the details that changed."""
+    changed = (each for each in _details(before) if each and each not in _details(after))
+    return "\n".join((f"{describe_place(before.place, 'nb')}. {before.description}", *changed))
+
+
+def _details(report: EmergencyReport) -> tuple[str, ...]:
+    lat, lon = report.place.lat, report.place.lon
+    position = "" if lat is None else word("place.position", "nb", lat=f"{lat}", lon=f"{lon}")
+    reporter = "" if report.unwritten else _reporter(report)
+    phone = report.reporter.phone and written_phone(report.reporter.phone)
+    return position, _dangers(report).strip(), _water(report).strip(), reporter, phone
+
+
 def describe_place(place: Place, language: str) -> str:
     """Describe a location, most specific part first.
 

@@ -20,6 +20,7 @@ from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
 from services.notify.contract.operations.public_notices import GetOrderNotice
+from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.water_left_off import ListWaterLeftOff, RecordWaterOn
 from tests.storage.lives.test_water_left_off import publish, reported
 
@@ -217,3 +218,22 @@ def test_correcting_a_report_says_that_its_position_does_not_follow_the_address(
     references = reported(life), reported(life, lat=60.35, lon=5.27)
     forms = [life.town.shown(f"/ny-hendelse?hendelse={each}") for each in references]
     assert ["følger ikke adressen" in each for each in forms] == [False, True]
+
+
+def test_the_log_retains_everything_that_a_correction_replaces(life):
+    same = {"description": "Brudd", "severity": 3}
+    first = WriteDownReport(
+        place={"address": "Kaien 2", "lat": 60.35, "lon": 5.27},
+        hazards=["traffic"],
+        water_off="partly",
+        reporter={"name": "Kari Først", "phone": "+4790000077"},
+        **same,
+    )
+    reference = life.call("staff", first).reference
+    new = {"place": {"address": "Kaien 9"}, "reporter": {"name": "Ola", "phone": ""}}
+    life.call("staff", WriteDownReport(reference=reference, **same, **new))
+
+    log = life.call("staff", GetIncident(reference=reference)).log
+    [text] = [each.text for each in log if each.kind == "write_down"]
+    for old in ("Kaien 2", "60.35", "trafikk", "delvis stengt", "Kari Først", "90 00 00 77"):
+        assert old in text

@@ -25,7 +25,7 @@ from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, note_first_page, page_first
 from services.notify.incidents.reporters import queue_status_link
 from services.notify.incidents.store import incident_log, incidents
-from services.notify.incidents.texts import describe_place
+from services.notify.incidents.texts import replaced_text
 from services.notify.incidents.views import public_view, version
 
 RETRY_WINDOW = timedelta(days=1)
@@ -68,10 +68,9 @@ def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
         before = EmergencyReport.model_validate(incident.row.report)
         report = before.model_copy(update={**fields, "unwritten": False})
         incident.row.report = report.model_dump(mode="json")
-        stood = f"{describe_place(before.place, 'nb')}. {before.description}"
         graver = incident.grade(request.severity)
         incident.take()
-        incident.note("write_down", f"{stood}\n{graver}".strip())
+        incident.note("write_down", f"{replaced_text(before, report)}\n{graver}".strip())
         return incident.view()
     incident = LockedIncident(work, _add_phoned(work, fields))
     incident.take()

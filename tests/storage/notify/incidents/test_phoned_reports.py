@@ -60,7 +60,8 @@ def test_call_details_are_added_to_the_calls_incident(watch: Driver) -> None:
     )
     page = watch.request(GetIncident(reference=REFERENCE), DUTY)
     assert (page.report.unwritten, page.lat) == (False, 60.39)
-    stood, graver = page.log[-1].text.splitlines()
+    stood, called_from, graver = page.log[-1].text.splitlines()
+    assert report().report.reporter.phone.endswith(called_from.replace(" ", ""))
     assert stood == "Anrop til vakttelefonen. Vakten svarte."
     assert graver == "Alvorlighet endret fra middels til kritisk"
 

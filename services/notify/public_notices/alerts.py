@@ -92,12 +92,12 @@ def _concerned(
 
 
 def _reach(work: Work, notice: PublicNotice) -> list[areas.Ring]:
-    """Return the notice's polygons and the previous ones, whose residents need the update."""
+    """Return the notice's polygons and all earlier ones, whose residents await the ending."""
     if not uses(work.session, notice.utility, "address_alerts"):
         return []
     published = store.published_of(work.session, notice.utility, notice.matter, work.now)
-    earlier = (each.shapes for each, _ in published if each is not notice and each.shapes)
-    return [*notice.shapes, *next(earlier, [])]
+    rings = [*notice.shapes, *(ring for each, _ in published for ring in each.shapes)]
+    return [ring for at, ring in enumerate(rings) if ring not in rings[:at]]
 
 
 def _wait_until(notice: PublicNotice, now: datetime) -> datetime | None:

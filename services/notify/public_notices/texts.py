@@ -56,16 +56,23 @@ def write(
     for each in LANGUAGES:
         if called_off:
             lead[each] += " " + word("public_notice.concerns", each, starts=_when(called_off, each))
-        if still_off:
-            lead[each] += " " + word("public_notice.still_off", each, areas=", ".join(still_off))
+        lead[each] += _except(still_off, each)
         if boiling:
             lead[each] += " " + word("public_notice.still_boil", each, areas=", ".join(boiling))
     return Words(title=say("title"), lead=lead, advice=say("advice"))
 
 
-def with_retraction(lead: dict[str, str]) -> dict[str, str]:
+def with_retraction(lead: dict[str, str], still_off: Sequence[str]) -> dict[str, str]:
     """Begin a lead by saying that the water was not shut off, as the previous notice claimed."""
-    return {each: f"{word('public_notice.retracted', each)} {lead[each]}" for each in LANGUAGES}
+    return {
+        each: f"{word('public_notice.retracted', each)}{_except(still_off, each)} {lead[each]}"
+        for each in LANGUAGES
+    }
+
+
+def _except(still_off: Sequence[str], language: str) -> str:
+    areas = ", ".join(still_off)
+    return areas and " " + word("public_notice.still_off", language, areas=areas)
 
 
 def _when(instant: datetime | None, language: Language) -> str:

@@ -50,14 +50,16 @@ def words_for(work: Work, notice: PublicNotice, *, postponed: bool = False) -> W
         corrected = (x for x in earlier if notice.correction and x.notice_id == notice.follows)
         postponed = postponed or any(map(is_postponement, corrected))
         return write(*content, called_off=start, postponed=postponed)
-    shapes = [ring for each in (notice, *earlier) for ring in each.shapes]
-    still_off = {
-        each.area
-        for each in store.other_closures(session, notice, work.now)
-        if each.area == notice.area or areas.overlap(each.shapes, shapes)
-    }
     boiling = store.areas_to_boil(session, notice.utility, work.now)
-    return write(*content, boiling=boiling, still_off=sorted(still_off))
+    return write(*content, boiling=boiling, still_off=areas_still_off(work, notice, earlier))
+
+
+def areas_still_off(work: Work, notice: PublicNotice, earlier: list[PublicNotice]) -> list[str]:
+    """Return the areas of the other closures that overlap a notice or its `earlier` versions."""
+    shapes = [ring for each in (notice, *earlier) for ring in each.shapes]
+    others = store.other_closures(work.session, notice, work.now)
+    near = (x for x in others if x.area == notice.area or areas.overlap(x.shapes, shapes))
+    return sorted({each.area for each in near})
 
 
 def is_postponement(notice: PublicNotice) -> bool:

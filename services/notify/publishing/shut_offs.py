@@ -23,7 +23,13 @@ from services.notify.public_notices import areas, store
 from services.notify.public_notices.model import PublicNotice, ShutOff
 from services.notify.public_notices.rules import PLANNED, RULES
 from services.notify.public_notices.texts import with_retraction
-from services.notify.publishing.release import chain_of, is_postponement, release, words_for
+from services.notify.publishing.release import (
+    areas_still_off,
+    chain_of,
+    is_postponement,
+    release,
+    words_for,
+)
 
 SCHEDULED = frozenset({"confirmed", "off"})
 """The phases in which the order has a time that may be announced."""
@@ -148,7 +154,7 @@ def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times,
     notice.note = {} if RULES[kind].ends_matter else ongoing.note
     _write(work, notice, kind, times, postponed=is_postponed)
     if is_undone and latest.kind == "acute_closure":
-        notice.lead = with_retraction(notice.lead)
+        notice.lead = with_retraction(notice.lead, areas_still_off(work, notice, published))
     if notice.lead != latest.lead:
         work.session.add(notice)
         release(work, notice, latest, to_firms=order.to_firms)

@@ -368,3 +368,15 @@ def test_a_planned_shut_off_without_an_end_counts_on_its_own_day(announced, day,
     )
     [text] = texts(announced)
     assert ("Storgata" not in text) is is_back
+
+
+def test_a_retraction_names_a_leak_for_which_the_water_is_still_off(announced):
+    leak = WritePublicNotice(
+        kind="acute_closure", area="Torget", shapes=notices(announced)[0].shapes
+    )
+    write_and_publish(announced, leak)
+    announced.consume(changed(11, "off", starts_at=at(3, 12)))
+    texts(announced)
+    announced.consume(changed(12))
+    [text] = texts(announced)
+    assert "var stengt. Dette gjelder ikke den andre stengingen (Torget)" in text

@@ -218,3 +218,11 @@ def test_alert_that_awaits_its_callback_does_not_hold_back_the_next(driver: Driv
     for _ in range(2):
         announce(driver)
         assert len(texts(driver)) == 1
+
+
+def test_an_address_that_a_correction_leaves_out_learns_how_it_ends(driver):
+    subscribe(driver)
+    notice, elsewhere = announce(driver), areas.around(LAT + 0.1, LON, 100)
+    for change in ({"correction": True}, {"kind": "closure_cancelled"}):
+        notice = announce(driver, follows=notice.notice_id, shapes=elsewhere, **change)
+        assert len(texts(driver)) == 1

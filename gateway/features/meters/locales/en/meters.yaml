@@ -54,7 +54,7 @@ meters:
   line_missing: Billing lacks this job
   line_missing_help: Fill in what is missing, and the job enters the next file and the meter register.
   correct_work: Correct a meter number or reading
-  correct_work_help: If the job has a line for billing, it is reversed and replaced. Letters that are written do not change.
+  correct_work_help: If the job has a line for billing, it is reversed and replaced. Any completion letter is written again.
   save_work: Save
   dismiss: Not for billing
   sure: Yes, it is correct

@@ -54,7 +54,7 @@ meters:
   line_missing: Faktureringen mangler denne jobben
   line_missing_help: Fyll ut det som mangler, så kommer jobben med i neste fil og i målerregisteret.
   correct_work: Rett målernummer eller stand
-  correct_work_help: Har jobben fått en linje til fakturering, blir den angret og erstattet. Brev som er skrevet, endres ikke.
+  correct_work_help: Har jobben fått en linje til fakturering, blir den angret og erstattet. Har saken et ferdigbrev, blir det skrevet på nytt.
   save_work: Lagre
   dismiss: Skal ikke til fakturering
   sure: Ja, det stemmer

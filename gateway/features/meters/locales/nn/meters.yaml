@@ -54,7 +54,7 @@ meters:
   line_missing: Faktureringa manglar denne jobben
   line_missing_help: Fyll ut det som manglar, så kjem jobben med i neste fil og i målarregisteret.
   correct_work: Rett målarnummer eller stand
-  correct_work_help: Har jobben fått ei linje til fakturering, blir ho angra og erstatta. Brev som er skrivne, blir ikkje endra.
+  correct_work_help: Har jobben fått ei linje til fakturering, blir ho angra og erstatta. Har saka eit ferdigbrev, blir det skrive på nytt.
   save_work: Lagre
   dismiss: Skal ikkje til fakturering
   sure: Ja, det stemmer

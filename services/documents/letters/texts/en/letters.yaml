@@ -141,7 +141,7 @@ completion:
   filename: Completion letter
   title: The work is reported as completed, and the case is closed
   closed: "We closed the case on {day}."
-  reported: "{firm} has reported that the work was completed on {day}."
+  reported: "{firm} has reported the work as completed. The recorded date of completion is {day}."
   automatic: The notice was processed automatically. No caseworker has reviewed it.
   items_heading: Documentation and conditions
   item: Item

@@ -141,7 +141,7 @@ completion:
   filename: Ferdigbrev
   title: Arbeidet er meldt ferdig, og saken er avsluttet
   closed: "Vi avsluttet saken {day}."
-  reported: "{firm} har meldt at arbeidet var ferdig {day}."
+  reported: "{firm} har meldt arbeidet ferdig. Registrert ferdigdato er {day}."
   automatic: Meldingen ble behandlet automatisk. Ingen saksbehandler har vurdert den.
   items_heading: Dokumentasjon og vilkår
   item: Del

@@ -141,7 +141,7 @@ completion:
   filename: Ferdigbrev
   title: Arbeidet er meldt ferdig, og saka er avslutta
   closed: "Vi avslutta saka {day}."
-  reported: "{firm} har meldt at arbeidet var ferdig {day}."
+  reported: "{firm} har meldt arbeidet ferdig. Registrert ferdigdato er {day}."
   automatic: Meldinga vart behandla automatisk. Ingen saksbehandlar har vurdert henne.
   items_heading: Dokumentasjon og vilkår
   item: Del

@@ -60,7 +60,10 @@ def replace(case: LockedCase) -> None:
 
 
 def order_after(case: LockedCase, closing: CaseHistory) -> None:
-    """Order the letter for an earlier closing. Whoever accepts a finished notice also closes it."""
+    """Order the letter for an earlier closing.
+
+    If the system closed the case on acceptance, the letter names any caseworker who accepted it.
+    """
     step = closing
     if closing.by_audience == "system":
         steps = reversed(cases.list_history(case.work.session, case.row.id))

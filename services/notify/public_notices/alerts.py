@@ -78,7 +78,7 @@ def _concerned(
 ) -> list[Subscription]:
     """Return the subscriptions in the area. The water is not back where another closure lasts.
 
-    A closure that is only planned excludes nobody, since no "water is back" may ever follow it.
+    A closure that is only planned excludes nobody, since it may never get a "water is back".
     """
     is_back = notice.kind == "water_back"
     others = store.other_closures(work.session, notice, work.now) if is_back else []

@@ -34,9 +34,10 @@ def add_block(content: Part, step: Part, block: SharedBlock, names: Collection[s
 
 def origin_of(field: Part, parts: SharedParts) -> tuple[str, Part] | None:
     """Return the name of the block that has this field, and the block's version of it."""
+    types = TEXT_TYPES if field["type"] in TEXT_TYPES else {field["type"]}
     for block in parts.blocks:
         shared = find(block.fields, "name", field["name"])
-        if shared and {shared["type"], field["type"]} in ({field["type"]}, TEXT_TYPES):
+        if shared and shared["type"] in types:
             return block.name, shared
     return None
 

@@ -9,6 +9,7 @@ import pytest
 from services.cases.contract.operations.drafts import (
     CheckCase,
     CreateCase,
+    DeleteDraft,
     RestoreDraft,
     SaveForm,
     SubmitCase,
@@ -35,6 +36,13 @@ def test_colleague_can_find_a_draft(driver: Driver) -> None:
     assert found.properties[0].key == "4601-164/123/0/0"
     assert driver.request(ListCases(), CASEWORKER).items == [], "a draft is the firm's own"
     assert [each["case_id"] for each in driver.published("case_created")] == [case.case_id]
+
+
+def test_a_submitted_case_cannot_be_saved_or_deleted(driver):
+    case = driver.submitted()
+    for change in (_save(case, description="Noe annet"), DeleteDraft(case_id=case.case_id)):
+        assert driver.refused(change, FIRM).code == "ActionNotOpen"
+    assert driver.look(case).values == case.values
 
 
 def test_save_from_a_stale_tab_is_refused(driver: Driver) -> None:

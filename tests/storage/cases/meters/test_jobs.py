@@ -17,6 +17,7 @@ from services.cases.contract.operations.endings import (
 from services.cases.contract.operations.meters import (
     DismissMeterJob,
     ExportMeterSwaps,
+    GetMeter,
     GetMeterExport,
     ListMeters,
     ListMeterSwaps,
@@ -82,6 +83,13 @@ def test_a_corrected_day_is_not_ahead_and_needs_confirmation_beyond_90_days(driv
     assert (
         driver.refused(report(case, seen=case.meter_work.version), CASEWORKER).code == "Overtaken"
     )
+
+
+def test_a_meters_history_links_to_the_case_that_fitted_it(driver):
+    case = accepted(driver, "1000", "1001")
+    driver.submitted()
+    [fitted] = driver.request(GetMeter(number="1001"), CASEWORKER).facts
+    assert (fitted.case_number, fitted.case_id) == (case.number, case.case_id)
 
 
 def test_saving_a_billed_job_unchanged_records_nothing(driver):

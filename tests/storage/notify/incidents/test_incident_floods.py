@@ -344,3 +344,21 @@ def test_reports_without_a_source_are_not_counted_as_one_network(watch: Driver) 
     for reference in ("ONE", "TWO"):
         report(watch, reference, "")
     assert [row.same_source for row in rows(watch).values()] == [0, 0]
+
+
+def test_escalations_count_towards_the_limit_of_90_sms(watch: Driver) -> None:
+    watch.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
+    for number in range(90):
+        report(watch, f"OLD-{number}", f"S{number}")
+    for _ in range(2):  # the first page, then the escalation
+        deliver(watch)
+        watch.later(minutes=6)
+        sweep(watch)
+    watch.telephone.texts.clear()
+    for name in "ABCDE":
+        send(watch, name, name)
+
+    assert len(watch.telephone.texts) == 2, "only with the two calls that were left"
+    watch.later(seconds=75)
+    sweep(watch)
+    assert all(rows(watch)[name].paged_at for name in "ABCDE")

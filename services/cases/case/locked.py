@@ -25,7 +25,7 @@ from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import check_expected_by, interim_due
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
-from services.cases.model import CaseHistory
+from services.cases.model import Case, CaseHistory
 from services.cases.store import access, cases, clocks, documents, handling_rounds, identity, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Event, FieldError, InvalidRequest
@@ -44,6 +44,10 @@ class LockedCase(VisibleCase):
     """The history entry of the last `apply`."""
     _unpublished: tuple[CaseHistory, ...] = ()
     """The history entries that the next event carries to the journal."""
+
+    def __init__(self, work: Work, row: Case, *, actor: Actor | None = None) -> None:
+        work.refresh_now(row.updated_at)
+        super().__init__(work, row, actor=actor)
 
     @classmethod
     def load(cls, work: Work, case_id: str) -> Self:
@@ -69,7 +73,8 @@ class LockedCase(VisibleCase):
         lifecycle.ensure_open(self.context, action)
         proposed_at = self.row.proposal.proposed_at if self.row.proposal else None
         news = [at for at in (self.row.utility_news_at, proposed_at) if at]
-        if seen and any(at > seen for at in news):
+        # News can be dated after `updated_at`, by a periodic task or by another host's clock.
+        if seen and seen != self.row.updated_at and any(at > seen for at in news):
             raise CaseChanged
 
     def ensure_applicant(self) -> None:

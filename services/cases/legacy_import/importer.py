@@ -204,6 +204,7 @@ class _Batch:
             number=row.number,
             moves=0,
             version=0,
+            updated_at=self.work.now,
             contact=None,
             caseworker=None,
             parties={},

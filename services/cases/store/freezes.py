@@ -88,11 +88,12 @@ def move_out_of_freezes(session: Session, utility: str, due_at: datetime) -> dat
     return freezes.moved_due(due_at, windows)
 
 
-def move_due_dates(session: Session, utility: str, at: datetime) -> int:
+def move_due_dates(work: Work, utility: str) -> int:
     """Recompute open due dates after a freeze window changed, and return how many moved.
 
     Due dates for final documentation only move later, never earlier than the firm was notified.
     """
+    session, at = work.session, work.now
     windows = list_windows(session, utility)
     letters = session.execute(
         select(Letter, Case)
@@ -107,14 +108,16 @@ def move_due_dates(session: Session, utility: str, at: datetime) -> int:
             continue
         letter.due_at = due_at
         if case.due_at is not None:
-            case.due_at, case.updated_at = due_at, at
+            work.refresh_now(case.updated_at)
+            case.due_at, case.updated_at = due_at, work.now
             case.version += 1
         moved += 1
     owing = select(Case).where(OWING, Case.utility == utility, Case.due_at > at).with_for_update()
     for case in session.scalars(owing):
         later = freezes.moved_due(case.due_at, windows) if case.due_at else None
         if later != case.due_at:
-            case.due_at, case.reminded_at, case.updated_at = later, None, at
+            work.refresh_now(case.updated_at)
+            case.due_at, case.reminded_at, case.updated_at = later, None, work.now
             case.version += 1
             moved += 1
     return moved

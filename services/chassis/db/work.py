@@ -11,7 +11,7 @@ from typing import Any, TypeVar, cast
 
 from sqlalchemy.orm import DeclarativeBase, Session
 
-from services.chassis import tracing
+from services.chassis import clock, tracing
 from services.chassis.db.audit import Entry
 from services.chassis.db.pending import Pending
 from services.chassis.ids import new_id
@@ -61,6 +61,15 @@ class Work:
     pending: Pending = field(default_factory=Pending)
     after_commit: list[Callable[[], None]] = field(default_factory=list)
     """Best-effort callbacks that wake idle background loops; never for required effects."""
+
+    def refresh_now(self, changed_at: datetime) -> None:
+        """Read the clock again if a row that was just locked was last changed after `now`.
+
+        A transaction that started later can get the lock first. Without this, the row's
+        timestamps would run backwards.
+        """
+        if changed_at > self.now:
+            self.now = clock.now()
 
     def emit(self, event: Event, *, utility: str | None = None, by: Actor | None = None) -> None:
         """Write an event to the audit log and, unless it is audit-only, to the outbox, on commit.

@@ -94,7 +94,7 @@ def _ensure_no_overlap(work: Work, window: FreezeWindow) -> None:
 
 def _publish(work: Work, window: FreezeWindow) -> FreezeView:
     work.session.flush()
-    freezes.move_due_dates(work.session, window.utility, work.now)
+    freezes.move_due_dates(work, window.utility)
     publish_state(work, window)
     return window.view(work.now)
 

@@ -108,6 +108,15 @@ def test_a_caseworker_is_notified_of_an_order_that_someone_else_started(driver):
     assert [each["case_id"] for each in driver.published("case_assigned")] == [order.case_id]
 
 
+def test_an_overdue_order_can_be_closed_from_a_current_page(driver, order):
+    driver.request(issue(order, "2026-09-30", sure=True), APPROVER)
+    driver.later(days=30)
+    assert driver.run_task("queue_overdue_repairs") == 1
+    seen = driver.look(order, APPROVER).updated_at
+    request = CloseCase(case_id=order.case_id, reason="Utbedret", sure=True, seen=seen)
+    assert driver.request(request, APPROVER).status == "closed"
+
+
 def test_only_an_approved_firm_of_the_utility_can_look_up_an_order(driver, order):
     look_up = LookUpRepairOrder(number=order.number, address="Storgata 1")
     assert driver.request(look_up, FIRM).text == "Lekkasje"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import os
 import re
 from collections.abc import Sequence
 from datetime import datetime
@@ -44,14 +45,12 @@ class Spool:
 
         Each file is parsed once, as there may be thousands.
         """
-        names = {entry.name for entry in self._folder.iterdir()}
+        names = {entry.name for entry in os.scandir(self._folder)}
+        unmarked = [name.removesuffix(".json") for name in names if name.endswith(".json")]
+        for mark in MARKS:
+            unmarked = [each for each in unmarked if f"{each}.{mark}" not in names]
         found = {}
-        for name in sorted(names):
-            reference, _, kind = name.partition(".")
-            if kind != "json" or not REFERENCE.fullmatch(reference):
-                continue
-            if any(f"{reference}.{mark}" in names for mark in MARKS):
-                continue
+        for name in sorted(f"{each}.json" for each in unmarked if REFERENCE.fullmatch(each)):
             report = self._open.get(name) or self._read(name)
             if report is not None:
                 found[name] = report

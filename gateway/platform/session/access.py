@@ -180,7 +180,8 @@ async def ensure_plain_json(request: Request, max_fields: int) -> None:
         text = (await request.body()).decode()
     except UnicodeDecodeError:
         raise BodyNotJson from None
-    if "\0" in text or _ESCAPED_NUL.search(text):
+    # The pattern is slow on a large body, and blocks the event loop.
+    if "\0" in text or (r"\u0000" in text and _ESCAPED_NUL.search(text)):
         raise BodyNotJson
     if next(islice(_FIELD.finditer(text), max_fields, None), None):
         raise TooManyFields(most=max_fields)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, time, timedelta
 from typing import Any
 
 import pytest
@@ -24,6 +24,7 @@ from services.cases.contract.types.deficiencies import Answer, ItemView, Missing
 from services.chassis import clock
 from services.chassis.db import audit
 from services.chassis.db.transaction import begin
+from services.chassis.norway import at_local_time, end_of_day
 from services.documents.contract.events import DocumentShielded, ShieldingLifted
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, STRANGER, SYSTEM
@@ -92,10 +93,9 @@ def test_prepared_letter_can_be_discarded_or_replaced_by_a_direct_request(driver
 
 
 def test_letter_deadline_defaults_to_three_weeks(driver: Driver) -> None:
+    driver.at(at_local_time(date(2026, 9, 7), time(12)))
     case, _ = _asked(driver, MAP)
-    assert case.due_at is not None
-    days = (case.due_at - clock.now()).days
-    assert 21 <= days <= 26
+    assert case.due_at == end_of_day(date(2026, 9, 28))
 
 
 @pytest.mark.parametrize("target", ["not_a_field", "01a2-unknown"])

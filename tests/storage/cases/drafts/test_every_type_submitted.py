@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from datetime import date, time
+
 import pytest
 
 from services.cases.contract.operations.handling import ConfigureZone
 from services.cases.contract.operations.reading import ListCases
 from services.chassis.messages import Actor
+from services.chassis.norway import at_local_time, end_of_day
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import BERGEN, CASEWORKER, FIRM, SYSTEM
@@ -53,10 +56,16 @@ def test_every_type_reaches_its_zone_with_a_number_and_an_expected_answer(
     assert pipes["Plugger"] == "Vann, En tekst, 1. desember 2026, En tekst"
 
 
-def test_working_days_are_counted_where_the_type_says_so(driver: Driver, applicant: Actor) -> None:
-    case = driver.submitted("VANNPOST", applicant)
-    assert case.received_at is not None
-    assert case.expected_by is not None
-    assert 13 <= (case.expected_by - case.received_at).days <= 25, (
-        "ten working days, holidays apart"
-    )
+@pytest.mark.parametrize(
+    ("received_on", "last_day"),
+    [
+        pytest.param(date(2026, 9, 7), date(2026, 9, 21), id="Monday"),
+        pytest.param(date(2026, 9, 6), date(2026, 9, 18), id="Sunday"),
+        pytest.param(date(2026, 5, 11), date(2026, 5, 27), id="Ascension Day and Whit Monday"),
+    ],
+)
+def test_working_days_are_counted_where_the_type_says_so(
+    driver: Driver, applicant: Actor, received_on: date, last_day: date
+) -> None:
+    driver.at(at_local_time(received_on, time(12)))
+    assert driver.submitted("VANNPOST", applicant).expected_by == end_of_day(last_day)

@@ -35,8 +35,8 @@ class SelectedCase(Message):
     seen: AwareDatetime | None = None
     """The case's `updated_at`. Required to accept or approve.
 
-    The case is refused with CaseChanged if the firm has sent something, or another decision was
-    proposed, since then.
+    The case is refused with CaseChanged if the firm has sent something, another decision was
+    proposed, or the case was reopened since then.
     """
     instead_of: str | None = Field(default=None, max_length=100)
     """The expected caseworker's id, or `none`; any other is refused with HandledByAnother.

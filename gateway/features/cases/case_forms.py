@@ -23,6 +23,7 @@ from services.cases.contract.operations import (
 )
 from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.contract.types.moves import ConfirmsObjections, Judgement, Move, StaffMove
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.contracts import declared_in
 
 Read = Callable[[PostedForm], dict[str, Any]]
@@ -137,6 +138,9 @@ def _decision(form: PostedForm) -> dict[str, Any]:
 
 
 def _final_decision(form: PostedForm) -> dict[str, Any]:
+    """Require an outcome: the service's default is the proposal's, which may be the opposite."""
+    if not form.text("outcome"):
+        raise InvalidRequest(errors=[FieldError(field="outcome", code="outcome_required")])
     return {**_decision(form), "check_reasons": True}
 
 

@@ -68,7 +68,7 @@ class LockedCase(VisibleCase):
         """Check that `action` is allowed now, without performing it.
 
         Raises ActionNotOpen or the first failing guard's error, like `apply`. Raises CaseChanged if
-        the firm has sent something, or another decision was proposed, after the time `seen`.
+        the case has had news for staff, or another decision was proposed, after the time `seen`.
         """
         lifecycle.ensure_open(self.context, action)
         proposed_at = self.row.proposal.proposed_at if self.row.proposal else None
@@ -321,9 +321,13 @@ class LockedCase(VisibleCase):
         The system counts as the utility. What staff register for the applicant is news to both.
         """
         if by.audience == "contractor" or self.registered:
-            self.row.utility_news_at = self.work.now
+            self.mark_unread_for_staff()
         if by.audience != "contractor":
             self.row.firm_news_at = self.work.now
+
+    def mark_unread_for_staff(self) -> None:
+        """Flag the case as news for staff, so that they cannot decide on what they read before."""
+        self.row.utility_news_at = self.work.now
 
     def set_form(self, form: dict[str, Any], unfinished: dict[str, Any] | None = None) -> None:
         """Replace all form answers and update the derived list and search columns."""

@@ -29,7 +29,7 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui import delivery_labels
 from gateway.ui.form_fields import condition_holds
-from gateway.ui.forms import FAILURES, problem_for, read_form, refused_form, submit
+from gateway.ui.forms import FAILURES, RefusedForm, problem_for, read_form, refused_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.viewer import viewed_document
@@ -118,11 +118,8 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         finished_case(request, caller),
         mark_messages_read(caller, case_id, content.dialogue),
     )
-    refused = refused_form(request)
-    if refused and refused.problem.code == "CaseChanged":
-        refused.typed["outcome"] = ""  # the outcome was chosen for an older case version
-        untouched = str(refused.typed.get("untouched", "")).split()
-        refused.typed["untouched"] = " ".join(each for each in untouched if each != "outcome")
+    if refused := refused_form(request):
+        _clear_doubtful_outcome(refused)
     values = {
         **_values(caller, data),
         **await letter_form_values(request, content),
@@ -140,6 +137,15 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
     }
     response = await page(request, caller, "operator/case.html", **values | more)
     return mark_case_seen(response, caller, data)
+
+
+def _clear_doubtful_outcome(refused: RefusedForm) -> None:
+    """Select no outcome if it was chosen for an older version of the case, or not chosen at all."""
+    problem, typed = refused.problem, refused.typed
+    if problem.code == "CaseChanged" or any(each.field == "outcome" for each in problem.errors):
+        typed["outcome"] = ""
+        untouched = str(typed.get("untouched", "")).split()
+        typed["untouched"] = " ".join(each for each in untouched if each != "outcome")
 
 
 def _contact_of(case: CaseView) -> GetContact:

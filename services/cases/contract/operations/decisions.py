@@ -12,7 +12,7 @@ from services.cases.contract.types.moves import ConfirmsObjections, Judgement, S
 from services.chassis.messages import Lines, Query, staff
 
 
-class ProposeDecision(ConfirmsObjections):
+class ProposeDecision(Judgement, ConfirmsObjections):
     """Propose a decision to an approver.
 
     Unless `sure` is set, raises InvalidRequest if a question from the firm is unanswered or no
@@ -85,7 +85,7 @@ class PreviewDecision(Query[DecisionRecorded]):
     move: DecideCase
 
 
-class AnswerStatement(ConfirmsObjections):
+class AnswerStatement(Judgement, ConfirmsObjections):
     """Answer a request for a preliminary statement (forhåndsuttalelse).
 
     Raises the same errors as `ProposeDecision`.

@@ -46,11 +46,12 @@ from services.chassis.db.work import Work
 def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     """Propose a decision; the firm does not see the proposal.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, and InvalidRequest if a
-    question is unanswered or no other approver is available, unless confirmed with `sure`.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, ConditionsMissing, and
+    InvalidRequest if a question is unanswered or no other approver is available, unless confirmed
+    with `sure`.
     """
     case, actor = LockedCase.load(work, request.case_id), work.actor
-    case.ensure_open("propose_decision")
+    case.ensure_open("propose_decision", seen=request.seen)
     ensure_confirmed(case, request.confirmed_objections)
     case.apply("propose_decision", facts={"outcome": request.outcome})
     approvers = case.eligible_approvers(actor.user_id)
@@ -88,7 +89,7 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
     Raises the same errors as `propose_decision`, except those that `sure` overrides.
     """
     proposed, case = request.move, LockedCase.load(work, request.move.case_id)
-    case.ensure_open("propose_decision")
+    case.ensure_open("propose_decision", seen=proposed.seen)
     conditions = [*proposed.conditions, *proposed.undocumented]
     ensure_conditions_fit(proposed.outcome, conditions)
     return case.event(
@@ -242,11 +243,11 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
     """Give a preliminary statement (forhåndsuttalelse).
 
     A statement is advice: it needs no approval and cannot be appealed. Raises CaseNotFound,
-    RoleMissing, ActionNotOpen, and InvalidRequest if a question is unanswered, unless confirmed
-    with `sure`.
+    RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question is unanswered, unless
+    confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("answer_statement")
+    case.ensure_open("answer_statement", seen=request.seen)
     ensure_confirmed(case, request.confirmed_objections)
     case.apply("answer_statement")
     case.ensure_no_question(sure=request.sure)

@@ -127,6 +127,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     before = cases.find_status_before_end(work.session, case.row.id) if was_closed else None
     outcome = before if before in ANSWERED else ""
     case.apply("reopen", outcome=outcome, facts={"reason": request.reason})
+    case.mark_unread_for_staff()
     if not outcome:
         case.set_decision_aside()
         resume_on_appealed_case(case)
@@ -142,6 +143,7 @@ def reopen_notice(request: ReopenNotice, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.apply("reopen_notice", facts={"reason": request.reason})
+    case.mark_unread_for_staff()
     if Water(orders.list_of_case(work.session, case.row.id)).lacks_turn_on_order:
         raise InvalidRequest(errors=[FieldError(field="reason", code="water_off")])
     if case.row.completed_on:  # the acceptance approved the form's files as documentation

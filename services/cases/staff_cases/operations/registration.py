@@ -121,7 +121,7 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     step = case.note("correct_registration", {"reason": request.reason}, internal=True)
     record = records.of_step(step, rows=rows)
     submissions.add(work, row, corrects=True)
-    row.utility_news_at = work.now  # an approver must not decide on what they read before
+    case.mark_unread_for_staff()
     if row.withheld and row.withheld.answers:
         row.withheld = row.withheld.with_answers({x: form[x] for x in changed if x in form})
     case.emit(RegistrationCorrected, record=record)

@@ -6,7 +6,13 @@ import pytest
 
 from services.cases.contract.operations.completion import ApproveDocumentation
 from services.cases.contract.operations.drafts import WithdrawCase
-from services.cases.contract.operations.endings import CloseCase, ReopenNotice, ReportStart
+from services.cases.contract.operations.endings import (
+    AcceptNotice,
+    CloseCase,
+    ReopenCase,
+    ReopenNotice,
+    ReportStart,
+)
 from services.cases.contract.operations.feed import ReadFeed
 from services.cases.contract.operations.fees import WaiveInvoiceLine
 from services.cases.contract.types.case import CaseView
@@ -18,7 +24,7 @@ from tests.storage.cases.fees.test_fees import EVERYTHING, lines, set_price
 from tests.storage.cases.meter_forms import swap
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
 from tests.storage.cases.orders.test_water import shut_off
-from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
+from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM
 
 CHARGE, CREDIT = ("case", 45_050), ("credit", -45_050)
 
@@ -48,6 +54,19 @@ def test_each_reopening_is_credited_and_each_acceptance_charged(driver: Driver) 
     assert [each.type for each in driver.request(ReadFeed(), FIRM).items].count(
         "case.reopened"
     ) == 2
+
+
+@pytest.mark.parametrize(
+    ("kind", "move", "undo"),
+    [("VMAL", AcceptNotice, ReopenNotice), ("VAKART", CloseCase, ReopenCase)],
+)
+def test_a_page_from_before_a_colleagues_reopening_is_outdated(driver, kind, move, undo):
+    read = driver.assigned(kind)
+    on = {"case_id": read.case_id}
+    driver.request(move(**on), APPROVER)
+    reopened = driver.request(undo(**on, reason="Feil adresse"), APPROVER)
+    assert driver.refused(move(**on, seen=read.updated_at), CASEWORKER).code == "CaseChanged"
+    assert driver.request(move(**on, seen=reopened.updated_at), CASEWORKER).status != "in_progress"
 
 
 def test_notice_that_is_accepted_by_closing_is_credited_too(driver: Driver) -> None:

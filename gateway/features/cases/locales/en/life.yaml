@@ -53,7 +53,7 @@ reason:
   already_started: The start of work has already been reported.
   not_yet: It is too early for this.
 refusal:
-  CaseChanged: "The case has changed since you opened this page: the applicant has submitted something, or the proposal has changed. Review it again first."
+  CaseChanged: "The case has changed since you opened this page: the applicant has submitted something, the proposal has changed, or the case was reopened. Review it again first."
   LimitPassed: The deadline has passed or is not running, so it cannot be extended.
   BadExtension: The new date must be later than the one given to the applicant.
   ClosingNotAnnounced: The case can be closed without a reply once the applicant has been warned and the notice period has ended.
@@ -64,6 +64,7 @@ field:
   somebody_comes: The firm has ordered work that is not done. Closing the case cancels it. Wait if they still need it.
   not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
   document_not_sent: The document that the applicant asks for has not been added to the case.
+  outcome_required: Choose the outcome of the decision.
   reasons_unchanged: You have reversed the outcome, but the reasons are still the proposal's. Rewrite them.
   dispensation_open: The notice applies for an exemption, which only a decision can settle.
   work_not_done: The work is approved but has not been reported as complete. The applicant will not be able to order or submit anything else on this case.

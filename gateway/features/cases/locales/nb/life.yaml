@@ -53,7 +53,7 @@ reason:
   already_started: Oppstart er meldt.
   not_yet: Det er for tidlig å gjøre dette.
 refusal:
-  CaseChanged: "Saken er endret etter at du åpnet siden: søkeren har sendt noe, eller forslaget er et annet. Les den på nytt først."
+  CaseChanged: "Saken er endret etter at du åpnet siden: søkeren har sendt noe, forslaget er et annet, eller saken er åpnet igjen. Les den på nytt først."
   LimitPassed: Fristen er ute eller løper ikke, og kan ikke forlenges.
   BadExtension: Den nye datoen må være senere enn den søkeren har fått.
   ClosingNotAnnounced: Saken kan avsluttes uten svar når søkeren er varslet og varslingstiden er ute.
@@ -64,6 +64,7 @@ field:
   somebody_comes: Foretaket har bestilt arbeid som ikke er utført. Det blir avlyst når saken avsluttes. Vent hvis de fortsatt trenger det.
   not_in_order: Grøften var ikke i orden sist vi så på den, og ingen ny befaring er bestilt.
   document_not_sent: Dokumentet som søkeren ber om, er ikke lagt i saken.
+  outcome_required: Velg utfallet av vedtaket.
   reasons_unchanged: Du har snudd utfallet, men begrunnelsen er den samme som i forslaget. Skriv den om.
   dispensation_open: Meldingen har en søknad om dispensasjon. Den blir ikke avgjort uten et vedtak.
   work_not_done: Arbeidet er godkjent, men ikke meldt ferdig. Søkeren kan ikke bestille eller levere noe mer i saken.

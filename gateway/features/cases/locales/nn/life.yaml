@@ -53,7 +53,7 @@ reason:
   already_started: Oppstart er meld.
   not_yet: Det er for tidleg å gjere dette.
 refusal:
-  CaseChanged: "Saka er endra etter at du opna sida: søkjaren har sendt noko, eller forslaget er eit anna. Les ho på nytt først."
+  CaseChanged: "Saka er endra etter at du opna sida: søkjaren har sendt noko, forslaget er eit anna, eller saka er opna att. Les ho på nytt først."
   LimitPassed: Fristen er ute eller går ikkje, og kan ikkje forlengjast.
   BadExtension: Den nye datoen må vere seinare enn den søkjaren har fått.
   ClosingNotAnnounced: Saka kan avsluttast utan svar når søkjaren er varsla og varslingstida er ute.
@@ -64,6 +64,7 @@ field:
   somebody_comes: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst når saka blir avslutta. Vent dersom dei framleis treng det.
   not_in_order: Grøfta var ikkje i orden sist vi såg på ho, og ingen ny synfaring er bestilt.
   document_not_sent: Dokumentet som søkjaren ber om, er ikkje lagt i saka.
+  outcome_required: Vel utfallet av vedtaket.
   reasons_unchanged: Du har snudd utfallet, men grunngivinga er den same som i forslaget. Skriv ho om.
   dispensation_open: Meldinga har ein søknad om dispensasjon. Han blir ikkje avgjord utan eit vedtak.
   work_not_done: Arbeidet er godkjent, men ikkje meldt ferdig. Søkjaren kan ikkje bestille eller levere noko meir i saka.

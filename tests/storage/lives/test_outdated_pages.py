@@ -1,0 +1,61 @@
+"""Staff forms that are sent from a page which was loaded before the firm sent something."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from services.cases.contract.operations.decisions import ProposeDecision
+from services.cases.contract.operations.dialogue import SendMessage
+from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.reading import GetCase
+
+
+def assigned(life, code):
+    return life.others.call(AssignCase(case_id=life.town.submit(code).case_id))
+
+
+def firm_writes(life, case):
+    life.others.call(SendMessage(case_id=case.case_id, kind="notice", text="Ny trasé"), "a")
+
+
+def value_of(name, page):
+    return re.search(rf'name="{name}"\s+value="([^"]*)"', page.text)[1]
+
+
+@pytest.mark.parametrize(("code", "slug"), [("RORM", "foresla"), ("FORH", "uttalelse")])
+def test_a_proposal_or_statement_is_refused_and_retains_its_text(life, code, slug):
+    case = assigned(life, code)
+    firm_writes(life, case)
+    form = {"outcome": "approved", "text": "Min vurdering", "seen": case.updated_at.isoformat()}
+    page = life.town.post(f"/saker/{case.case_id}/{slug}", form)
+    assert (page.status_code, "Min vurdering</textarea>" in page.text) == (409, True)
+
+
+def test_after_a_conflict_the_approver_must_choose_the_outcome_again(life):
+    on = {"case_id": assigned(life, "RORM").case_id}
+    case = life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    firm_writes(life, case)
+    path, form = f"/saker/{case.case_id}/vedtak", {"text": "For grunt", "legal_basis": "§ 3"}
+    outdated = {**form, "outcome": "refused", "seen": case.updated_at.isoformat()}
+    page = life.town.post(path, outdated, who="approver")
+    assert page.status_code == 409
+
+    form["seen"] = value_of("seen", page)
+    form["confirmed_objections"] = value_of("confirmed_objections", page)
+    page = life.town.post(path, form, who="approver")
+    assert life.others.call(GetCase(**on)).status == "awaiting_approval"
+    assert "Velg utfallet av vedtaket." in page.text
+    assert not re.search(r'name="outcome"\s+value="\w+"\s+checked', page.text)
+
+    life.town.post(path, {**form, "outcome": "refused"}, who="approver")
+    assert life.others.call(GetCase(**on)).status == "refused"
+
+
+def test_an_error_in_another_form_leaves_the_proposed_outcome_chosen(life):
+    on = {"case_id": assigned(life, "RORM").case_id}
+    life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    page = life.town.post(f"/saker/{on['case_id']}/avvis-forslag", {"reason": ""}, who="approver")
+    assert page.status_code == 422
+    assert re.findall(r'name="outcome"\s+value="(\w+)"\s+checked', page.text) == ["approved"]

@@ -220,8 +220,9 @@ class VisibleCase(GuardedCase):
 
     def _objection_fields(self) -> dict[str, Any]:
         related, row = self.related, self.row
-        may_have_any = related.opinions or related.messages or row.status in IN_FORCE
-        found = list_objections(self, query=bool(may_have_any or row.plugin_data))
+        may_have_any = related.opinions or related.messages or related.supplements
+        query = bool(may_have_any or row.status in IN_FORCE or row.plugin_data)
+        found = list_objections(self, query=query)
         blocked_by = self.row.acceptance_blocked_by or []
         return {
             "objections": found,

@@ -45,6 +45,7 @@ SELECT EXISTS (SELECT FROM letter WHERE case_id = %(case_id)s),
     EXISTS (SELECT FROM work_order WHERE case_id = %(case_id)s),
     EXISTS (SELECT FROM duty WHERE case_id = %(case_id)s),
     EXISTS (SELECT FROM opinion WHERE case_id = %(case_id)s),
+    EXISTS (SELECT FROM submission WHERE case_id = %(case_id)s AND version > 1 AND letter IS NULL),
     EXISTS (SELECT FROM firm_request WHERE case_id = %(case_id)s),
     EXISTS (SELECT FROM case_rule WHERE utility = %(utility)s AND retired_at IS NULL),
     EXISTS (SELECT FROM freeze_window
@@ -198,6 +199,8 @@ class RelatedRows(NamedTuple):
     orders: bool
     duties: bool
     opinions: bool
+    supplements: bool
+    """Whether anything was submitted later without answering a deficiency letter."""
     requests: bool
     rules: bool
     """Whether the utility has any routing or acceptance rule."""

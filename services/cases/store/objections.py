@@ -15,7 +15,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 
 MAX_MESSAGES = 20
-"""How many of a case's latest unread messages are listed."""
+"""How many of a case's latest unread messages are listed, and of its unsolicited supplements."""
 
 PLUGIN_QUERIES: list[str] = []
 """Selects of kind, key, author, time, text and aspects, for the case `c`.
@@ -38,6 +38,12 @@ SELECT c.id, o.* FROM "case" c, LATERAL (
             SELECT FROM message_reading
             WHERE message_id = m.id AND person_id IN (%(me)s, c.caseworker_id))
         ORDER BY number DESC LIMIT %(max_messages)s)
+    UNION ALL (
+        SELECT 'supplement', sequence::text, by_name, at, coalesce(facts ->> 'text', ''), NULL
+        FROM case_history
+        WHERE case_id = c.id AND c.status = ANY(%(being_handled)s) AND action = 'supplement'
+            AND coalesce(facts ->> 'letter', '0') = '0'
+        ORDER BY sequence DESC LIMIT %(max_messages)s)
     {plugins}
 ) o
 WHERE c.id = ANY(%(case_ids)s) AND c.status <> ALL(%(ended)s)

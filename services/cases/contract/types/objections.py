@@ -14,6 +14,7 @@ ObjectionKind = Literal[
     "opinion_answered",
     "opinion_open",
     "unread_message",
+    "supplement",
     "survey_differs",
     "survey_pending",
     "owner_waiting",
@@ -29,15 +30,15 @@ ObjectionIds = Annotated[
 
 
 class Objection(Message):
-    """An opinion, an unread message, a doubtful survey, the owner's answer, or a doubtful order."""
+    """An opinion, unread message, supplement, owner's answer, or doubtful survey or order."""
 
     objection_id: str
     """The kind and the id of its source, joined by a colon. It changes with the content."""
     kind: ObjectionKind
     by: str = ""
-    """The unit, the message's author, or the number of the repair order."""
+    """The unit, the author of the message or supplement, or the number of the repair order."""
     at: datetime | None = None
     text: str = ""
-    """The question, answer or message. For a survey, the reasons given for its differences."""
+    """The question, answer, message or supplement. For a survey, the reasons for differences."""
     aspects: list[PermitAspect] = []
     """Where the survey differs."""

@@ -13,7 +13,11 @@ from services.cases.contract.operations.decisions import (
     DecideCase,
     ProposeDecision,
 )
-from services.cases.contract.operations.deficiencies import PrepareFromChecklist, RequestInformation
+from services.cases.contract.operations.deficiencies import (
+    PrepareFromChecklist,
+    RequestInformation,
+    SupplementCase,
+)
 from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.operations.opinions import (
@@ -23,6 +27,7 @@ from services.cases.contract.operations.opinions import (
 )
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.deficiencies import Answer
 from services.chassis import clock
 from services.chassis.messages import Actor, Request
 from tests.storage.cases.case_rules.test_acceptance import REPLACEMENT, scan, switch
@@ -105,6 +110,27 @@ def test_each_unread_message_must_be_confirmed(driver: Driver, kind: str, move: 
     write(driver, case)
     assert codes(driver, move(**loaded)) == ["unread_message"]
     assert driver.request(move(**shown(driver, case)), CASEWORKER).status != "in_progress"
+
+
+def test_each_unsolicited_supplement_must_be_confirmed_until_the_case_is_decided(driver):
+    case = driver.assigned("VMAL")
+    driver.request(SupplementCase(case_id=case.case_id, text=STOP), FIRM)
+    assert (kinds(driver, case), kinds(driver, case, FIRM)) == (["supplement"], [])
+    [objection] = driver.look(case, APPROVER).objections
+    assert (objection.by, objection.text) == (FIRM.name, STOP)
+
+    loaded = shown(driver, case)
+    driver.request(SupplementCase(case_id=case.case_id, document_ids=[driver.uploaded(case)]), FIRM)
+    assert codes(driver, AcceptNotice(**loaded)) == ["supplement"]
+    assert driver.request(AcceptNotice(**shown(driver, case)), CASEWORKER).status == "approved"
+    assert kinds(driver, case) == []
+
+
+def test_an_answer_to_a_deficiency_letter_is_no_objection(driver):
+    case = driver.asked("Mangler kart")
+    answer = Answer(item_id=case.deficiencies[0].items[0].item_id, text="Her er det")
+    driver.request(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
+    assert kinds(driver, case) == []
 
 
 def test_released_client_is_not_asked_to_confirm(driver: Driver) -> None:

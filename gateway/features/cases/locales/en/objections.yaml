@@ -14,12 +14,14 @@ objections:
     opinion_answered: Opinion given
     opinion_open: Waiting for an opinion
     unread_message: Unread message from the firm
+    supplement: Supplement from the applicant
     survey_differs: Survey differs from the permit
     survey_pending: Survey not yet compared
 field:
   opinion_answered: Another unit has given its opinion. Read it on the case, and confirm.
   opinion_open: The case is waiting for an opinion. Confirm on the case if you do not want to wait.
   unread_message: The firm has sent a message. Read it on the case, and confirm.
+  supplement: The applicant has added something to the case. Read it on the case, and confirm.
   survey_differs: The survey differs from the permit. Review the differences on the case, and confirm.
   survey_pending: The survey has not been compared with the permit yet. Wait a moment, or confirm.
   difference_unexplained: The applicant has not explained the difference in the survey. Say why it is acceptable, or return the survey.

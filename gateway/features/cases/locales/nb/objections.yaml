@@ -14,12 +14,14 @@ objections:
     opinion_answered: Uttalelse er gitt
     opinion_open: Venter på uttalelse
     unread_message: Ulest melding fra foretaket
+    supplement: Ettersendt av søkeren
     survey_differs: Avvik i innmålingen
     survey_pending: Innmålingen er ikke sammenlignet ennå
 field:
   opinion_answered: En annen enhet har uttalt seg. Les uttalelsen i saken, og bekreft.
   opinion_open: Saken venter på en uttalelse. Bekreft i saken hvis du ikke vil vente.
   unread_message: Foretaket har sendt en melding. Les den i saken, og bekreft.
+  supplement: Søkeren har sendt mer til saken. Les det i saken, og bekreft.
   survey_differs: Innmålingen avviker fra tillatelsen. Se avvikene i saken, og bekreft.
   survey_pending: Innmålingen er ikke sammenlignet med tillatelsen ennå. Vent litt, eller bekreft.
   difference_unexplained: Søkeren har ikke forklart avviket i innmålingen. Skriv hvorfor det kan godtas, eller send innmålingen tilbake.

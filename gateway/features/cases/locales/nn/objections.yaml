@@ -14,12 +14,14 @@ objections:
     opinion_answered: Uttale er gitt
     opinion_open: Ventar på uttale
     unread_message: Ulesen melding frå føretaket
+    supplement: Ettersendt av søkjaren
     survey_differs: Avvik i innmålinga
     survey_pending: Innmålinga er ikkje samanlikna enno
 field:
   opinion_answered: Ei anna eining har uttalt seg. Les uttalen i saka, og stadfest.
   opinion_open: Saka ventar på ein uttale. Stadfest i saka om du ikkje vil vente.
   unread_message: Føretaket har sendt ei melding. Les henne i saka, og stadfest.
+  supplement: Søkjaren har sendt meir til saka. Les det i saka, og stadfest.
   survey_differs: Innmålinga avvik frå løyvet. Sjå avvika i saka, og stadfest.
   survey_pending: Innmålinga er ikkje samanlikna med løyvet enno. Vent litt, eller stadfest.
   difference_unexplained: Søkjaren har ikkje forklart avviket i innmålinga. Skriv kvifor det kan godtakast, eller send innmålinga tilbake.

@@ -44,6 +44,18 @@ def test_sigterm_finishes_the_call_in_progress_without_redelivery(
     assert (redelivered, readiness) == (0, {"draining": "yes"})
 
 
+def test_repeated_sigterm_does_not_hang_the_shutdown(probe):
+    def exits_after_another_signal():
+        probe.terminate("service")
+        return probe.has_died("service")
+
+    try:
+        until(exits_after_another_signal, what="the exit")
+    finally:
+        probe.kill("service")
+        probe.start("service")
+
+
 def test_call_is_sent_again_after_a_lost_connection_and_takes_effect_once(
     probe: Probe, tmp_path: Path
 ) -> None:

@@ -97,6 +97,8 @@ def main(named: str) -> None:
     stopping = threading.Event()
 
     def leave(_signal: int, _frame: Any) -> None:
+        if stopping.is_set():  # a second, concurrent stop of the runner can hang
+            return
         stopping.set()
         eventlet.spawn_n(house.stop)
         eventlet.spawn_n(tidying.stop)

@@ -18,9 +18,10 @@ from sqlalchemy.orm import Session
 from sqlalchemy.pool import NullPool
 
 from deploy.local.__main__ import version
-from deploy.local.demo.world import read_world
+from deploy.local.demo.world import UTILITY, read_world
 from deploy.local.description import Description
 from deploy.local.paths import DataFolder
+from gateway.emergency.on_call import read_rosters
 from services.cases.contract.types.enums import Status
 from services.chassis.clock import OSLO
 from services.chassis.db import audit, inbox
@@ -119,6 +120,13 @@ def every(visitor: Visitor, path: str) -> list[dict[str, Any]]:
 @pytest.mark.parametrize("role", get_args(StaffRole))
 def test_each_start_page_shows_work(log_in: dict[str, Visitor], role: str) -> None:
     assert re.search(WORK_BY_ROLE[role], page(log_in[role], "/start"))
+
+
+def test_the_lifeline_knows_who_is_on_call(demo, now):
+    folder = Path(demo.data_dir) / "lifeline"
+    until(lambda: UTILITY in read_rosters(folder), what="the lifeline's schedule")
+    shifts = read_rosters(folder)[UTILITY].shifts
+    assert [each.phones for each in shifts if each.starts_at <= now][-1]
 
 
 def test_documentation_waits_to_be_checked(log_in: dict[str, Visitor]) -> None:

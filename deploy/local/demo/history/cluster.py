@@ -105,7 +105,7 @@ class Cluster:
             self._jobs.popleft().result()
 
     def finish(self) -> None:
-        """Mark all events as published, so that the real services can take over."""
+        """Mark the delivered events as published, so that the real services can take over."""
         self.settle()
         for service in self._workers:
             self.submit(service, "finish")

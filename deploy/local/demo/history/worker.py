@@ -23,6 +23,7 @@ from services.chassis.db.tables import Outbox
 from services.chassis.db.transaction import begin, engine, plain_connection
 from services.chassis.messages import Actor, Envelope
 from services.chassis.settings import settings
+from services.notify.contract.events.on_call import OnCallChanged
 
 with warnings.catch_warnings():
     warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
@@ -81,9 +82,14 @@ class Worker:
         """Mark the delivered events as published, so that the outbox relay does not resend them.
 
         If the run is interrupted before this, the next run delivers them all again, and the
-        consumers ignore the duplicates.
+        consumers ignore the duplicates. On-call schedules are left to the relay, because the
+        lifeline has not received them.
         """
-        delivered = Outbox.published_at.is_(None), Outbox.sequence <= self._last_sequence
+        delivered = (
+            Outbox.published_at.is_(None),
+            Outbox.sequence <= self._last_sequence,
+            Outbox.type != OnCallChanged.type_name(),
+        )
         with begin(Actor.system(self.name)) as work:
             work.session.execute(update(Outbox).where(*delivered).values(published_at=Outbox.at))
 

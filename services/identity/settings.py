@@ -42,7 +42,7 @@ class IdentitySettings(BaseSettings):
     registry_url: str = "https://data.brreg.no/enhetsregisteret/api"
     """Base URL of Enhetsregisteret, the national register of firms."""
     registry_seconds: float = Field(default=3.0, gt=0, le=3.0)
-    """Timeout of a register lookup, in seconds; at most 3."""
+    """Seconds for a register lookup, at most 3. A third of them is for connecting only."""
 
     resend_seconds: int = Field(default=60, gt=0)
     """Seconds before a user may request another code."""

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import html
 import re
 
 import pytest
 
-from services.cases.contract.operations.decisions import ProposeDecision
+from services.cases.contract.operations.decisions import ProposeDecision, TakeBackProposal
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import GetCase
@@ -59,3 +60,31 @@ def test_an_error_in_another_form_leaves_the_proposed_outcome_chosen(life):
     page = life.town.post(f"/saker/{on['case_id']}/avvis-forslag", {"reason": ""}, who="approver")
     assert page.status_code == 422
     assert re.findall(r'name="outcome"\s+value="(\w+)"\s+checked', page.text) == ["approved"]
+
+
+def decision_form(page):
+    return re.search(r'<form[^>]*id="skjema-vedtak".*?</form>', page.text, re.DOTALL)[0]
+
+
+def test_a_proposal_that_was_replaced_on_an_open_page_is_not_issued_by_one_press(life):
+    on = {"case_id": assigned(life, "RORM").case_id}
+    life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    page = life.town.get("approver", f"/saker/{on['case_id']}")
+    for step in (
+        TakeBackProposal(**on),
+        ProposeDecision(**on, outcome="refused", text="For grunt"),
+    ):
+        life.others.call(step)
+        live = re.search(r'id="direkte"[^>]*hx-get="([^"]*)"', page.text)[1]
+        page = life.town.get("approver", html.unescape(live))
+
+    seen = re.search(r'name="seen"\s+value="([^"]*)"', decision_form(page))[1]
+    form = {"outcome": "refused", "text": "For grunt", "legal_basis": "§ 3", "seen": seen}
+    assert life.town.post(f"/saker/{on['case_id']}/vedtak", form, who="approver").status_code == 409
+
+
+def test_the_browser_may_not_restore_edits_in_the_collapsed_decision_form(life):
+    on = {"case_id": assigned(life, "RORM").case_id}
+    life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
+    form = decision_form(life.town.get("approver", f"/saker/{on['case_id']}"))
+    assert 'autocomplete="off"' in form.partition(">")[0]

@@ -104,7 +104,7 @@ class Town:
         headers = {"Cookie": f"__Host-session={secret}"} if secret else {}
         if who.endswith("key"):
             headers = {"Authorization": f"Bearer {secret}"}
-        is_staff = who in ("staff", "utility key")
+        is_staff = who in ("staff", "approver", "utility key")
         return self.portal.get(
             (config.operator_url if is_staff else config.public_url) + path, headers
         )

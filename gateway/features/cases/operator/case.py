@@ -63,12 +63,15 @@ async def show_parts(
     caller: Staff,
     case_id: str,
     items: Annotated[str, Query(max_length=2000)] = "",
+    loaded: Annotated[str, Query(max_length=64)] = "",
 ) -> Response:
     """Render the case page's live-updated fragments.
 
-    The action forms are replaced only if the case's status or main action has changed.
+    The action forms are replaced only if the case's status or main action has changed. `loaded` is
+    the case's version when the page was loaded, as the user may not have noticed a live update.
     """
     values = _values(caller, await case_page_data(caller, case_id))
+    values["loaded"] = loaded or values["loaded"]
     changed = values["signature"] != items
     if changed:
         content = await caller.call(LoadStaffCasePage(case_id=case_id))
@@ -165,6 +168,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "main": main,
         "photo_distances": photo_distances(case),
         "signature": f"{case.status}-{replies + corrections}-{main.name if main else ''}",
+        "loaded": case.updated_at.isoformat(),
         "next_step": next_step(case, caller.actor),
         "due_on": _due_on(data).isoformat(),
         "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",

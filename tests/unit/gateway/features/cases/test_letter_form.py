@@ -52,5 +52,5 @@ def test_ticked_texts_are_added_to_a_proposal_once() -> None:
 
 def test_a_form_without_the_legal_basis_field_leaves_the_default_to_the_service() -> None:
     read = FORMS["vedtak"][1]
-    assert read(PostedForm(FormData()))["legal_basis"] is None
-    assert read(PostedForm(FormData({"legal_basis": ""})))["legal_basis"] == ""
+    assert read(PostedForm(FormData(outcome="refused")))["legal_basis"] is None
+    assert read(PostedForm(FormData(outcome="refused", legal_basis="")))["legal_basis"] == ""

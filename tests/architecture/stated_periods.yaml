@@ -35,7 +35,7 @@ docs/behaviour/emergencies.md:
   the leader after ten minutes: services.notify.incidents.drills:ESCALATE_AFTER
   90 seconds for batched: services.notify.lifeline.policy:GRACE_GATHERED
   covers eight weeks: services.notify.on_call.phone_schedule:HORIZON
-  when four weeks remain: services.notify.on_call.phone_schedule:REPUBLISH_MARGIN
+  when 4 weeks remain: services.notify.on_call.phone_schedule:REPUBLISH_MARGIN
   urgent message is a minute late: services.notify.incidents.operations.monitoring:LATE
 docs/behaviour/firm-case-page.md:
   attempts per firm in 24 hours: services.cases.firm_requests.rules:ATTEMPT_WINDOW

@@ -138,10 +138,13 @@ def _decision(form: PostedForm) -> dict[str, Any]:
 
 
 def _final_decision(form: PostedForm) -> dict[str, Any]:
-    """Require an outcome: the service's default is the proposal's, which may be the opposite."""
+    """Require an outcome: the service's default is the proposal's, which may be the opposite.
+
+    The main button (`next_in`) also sends a collapsed form, so it may not send edits.
+    """
     if not form.text("outcome"):
         raise InvalidRequest(errors=[FieldError(field="outcome", code="outcome_required")])
-    return {**_decision(form), "check_reasons": True}
+    return {**_decision(form), "check_reasons": True, "as_proposed": "next_in" in form.data}
 
 
 def _correction(form: PostedForm) -> dict[str, Any]:

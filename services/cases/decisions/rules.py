@@ -32,6 +32,19 @@ def ensure_reasons_fit(proposal: ProposalView, decision: DecisionView) -> None:
         raise InvalidRequest(errors=[FieldError(field="text", code="reasons_unchanged")])
 
 
+def ensure_as_proposed(proposal: ProposalView, decision: DecisionView) -> None:
+    """Raise InvalidRequest if a decision differs from the proposal by more than white space."""
+    pairs = (
+        (proposal.outcome, decision.outcome),
+        (proposal.text, decision.text),
+        (proposal.legal_basis, decision.legal_basis),
+        (" ".join(proposal.conditions), " ".join(decision.conditions)),
+        (" ".join(proposal.undocumented), " ".join(decision.undocumented)),
+    )
+    if any(proposed.split() != decided.split() for proposed, decided in pairs):
+        raise InvalidRequest(errors=[FieldError(field="outcome", code="differs_from_proposal")])
+
+
 def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:
     """Require a correction to change the wording but not the number of conditions.
 

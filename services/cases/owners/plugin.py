@@ -21,12 +21,12 @@ class Owners(Plugin):
     """Asks the owner to confirm, and sends the owner a link at each outcome."""
 
     objections_sql = """
-        SELECT 'owner_objected', position::text, '', at, reason, NULL FROM owner_answer
+        SELECT 'owner_objected', position::text, '', at, reason, NULL, 0 FROM owner_answer
         WHERE case_id = c.id AND kind = 'objected'
             AND c.status = ANY(%(being_handled)s) AND c.decision IS NULL
         UNION ALL
         SELECT 'owner_waiting', (SELECT count(*) FROM owner_answer WHERE case_id = c.id)::text,
-            '', NULL, '', NULL
+            '', NULL, '', NULL, 0
         WHERE c.plugin_task = 'owner_waiting'
     """
 

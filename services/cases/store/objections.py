@@ -18,7 +18,7 @@ MAX_MESSAGES = 20
 """How many of a case's latest unread messages are listed, and of its unsolicited supplements."""
 
 PLUGIN_QUERIES: list[str] = []
-"""Selects of kind, key, author, time, text and aspects, for the case `c`.
+"""Selects of kind, key, author, time, text, aspects and the number of files, for the case `c`.
 
 They may use the parameters of `list_by_case`. The key must change with the objection's content.
 """
@@ -26,20 +26,22 @@ _OBJECTIONS = """
 SELECT c.id, o.* FROM "case" c, LATERAL (
     SELECT CASE WHEN closed_at IS NULL THEN 'opinion_open' ELSE 'opinion_answered' END AS kind,
         id, unit_name, coalesce(closed_at, asked_at) AS at,
-        CASE WHEN closed_at IS NULL THEN question ELSE answer END, NULL::jsonb
+        CASE WHEN closed_at IS NULL THEN question ELSE answer END, NULL::jsonb, 0
     FROM opinion
     WHERE case_id = c.id AND (closed_at IS NULL OR answer <> '' AND (
         c.status = ANY(%(being_handled)s) OR closed_at > (
             SELECT max(at) FROM case_history WHERE case_id = c.id
                 AND action IN ('decide', 'accept_notice', 'answer_statement', 'bring_over'))))
     UNION ALL (
-        SELECT 'unread_message', id, by_name, at, text, NULL FROM case_message m
+        SELECT 'unread_message', id, by_name, at, text, NULL, jsonb_array_length(document_ids)
+        FROM case_message m
         WHERE case_id = c.id AND side = 'firm' AND NOT EXISTS (
             SELECT FROM message_reading
             WHERE message_id = m.id AND person_id IN (%(me)s, c.caseworker_id))
         ORDER BY number DESC LIMIT %(max_messages)s)
     UNION ALL (
-        SELECT 'supplement', sequence::text, by_name, at, coalesce(facts ->> 'text', ''), NULL
+        SELECT 'supplement', sequence::text, by_name, at, coalesce(facts ->> 'text', ''), NULL,
+            coalesce(jsonb_array_length(facts -> 'document_ids'), 0)
         FROM case_history
         WHERE case_id = c.id AND c.status = ANY(%(being_handled)s) AND action = 'supplement'
             AND coalesce(facts ->> 'letter', '0') = '0'
@@ -75,7 +77,7 @@ def list_by_case(
         "max_messages": MAX_MESSAGES,
     }
     query = _OBJECTIONS.format(plugins="".join(f"UNION ALL {each}" for each in PLUGIN_QUERIES))
-    for case_id, kind, key, by, at, text, aspects in run_planned(session, query, values):
+    for case_id, kind, key, by, at, text, aspects, files in run_planned(session, query, values):
         found[case_id].append(
             Objection(
                 objection_id=f"{kind}:{key}",
@@ -83,6 +85,7 @@ def list_by_case(
                 by=by,
                 at=at,
                 text=text,
+                files=files,
                 aspects=aspects or [],
             )
         )

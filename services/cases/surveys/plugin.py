@@ -36,7 +36,7 @@ class Surveys(Plugin):
 
     objections_sql = """
         SELECT CASE WHEN differences IS NULL THEN 'survey_pending' ELSE 'survey_differs' END,
-            fingerprint, '', NULL, '', differences
+            fingerprint, '', NULL, '', differences, 0
         FROM survey_comparison
         WHERE case_id = c.id AND differences IS DISTINCT FROM '[]'
             AND c.status <> ALL(%(being_handled)s)

@@ -88,3 +88,30 @@ def test_the_browser_may_not_restore_edits_in_the_collapsed_decision_form(life):
     life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
     form = decision_form(life.town.get("approver", f"/saker/{on['case_id']}"))
     assert 'autocomplete="off"' in form.partition(">")[0]
+
+
+@pytest.mark.parametrize(
+    ("edit", "status"),
+    [({}, 303), ({"text": "Endret"}, 422), ({"outcome": "dismissed", "text": "Feil skjema"}, 422)],
+)
+def test_the_main_button_decides_only_as_proposed(life, edit, status):
+    on = {"case_id": assigned(life, "RORM").case_id}
+    proposal = {"outcome": "approved", "text": "I orden"}
+    life.others.call(ProposeDecision(**on, **proposal))
+    form = {**proposal, "legal_basis": "", **edit, "next_in": f"sak={on['case_id']}"}
+    page = life.town.post(f"/saker/{on['case_id']}/vedtak", form, who="approver")
+    assert page.status_code == status
+    if edit:
+        assert "Skjemaet er ikke likt forslaget." in page.text
+        assert re.findall(r'name="outcome"\s+value="(\w+)"\s+checked', page.text) == [
+            form["outcome"]
+        ]
+
+
+def test_the_preview_links_to_the_files_of_an_unread_message(life):
+    case = assigned(life, "RORM")
+    files = [life.town.upload("kart.pdf", case_id=case.case_id)]
+    message = SendMessage(case_id=case.case_id, kind="notice", text="Se fil", document_ids=files)
+    life.others.call(message, "a")
+    preview = life.town.get("staff", f"/?se={case.case_id}").text
+    assert f'<a href="/saker/{case.case_id}">Se 1 vedlegg i saken</a>' in preview

@@ -145,7 +145,8 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
 def _clear_doubtful_outcome(refused: RefusedForm) -> None:
     """Select no outcome if it was chosen for an older version of the case, or not chosen at all."""
     problem, typed = refused.problem, refused.typed
-    if problem.code == "CaseChanged" or any(each.field == "outcome" for each in problem.errors):
+    is_missing = "outcome" not in typed and any(each.field == "outcome" for each in problem.errors)
+    if problem.code == "CaseChanged" or is_missing:
         typed["outcome"] = ""
         untouched = str(typed.get("untouched", "")).split()
         typed["untouched"] = " ".join(each for each in untouched if each != "outcome")

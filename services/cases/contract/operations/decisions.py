@@ -75,6 +75,8 @@ class DecideCase(Judgement, ConfirmsObjections):
     """Confirms the decision although a question from the firm is unanswered."""
     check_reasons: bool = False
     """Require new reasons if an approval is changed to a refusal or dismissal, or the reverse."""
+    as_proposed: bool = False
+    """Raise InvalidRequest if the other fields would make the decision differ from the proposal."""
 
 
 class PreviewDecision(Query[DecisionRecorded]):

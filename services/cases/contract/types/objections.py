@@ -40,5 +40,7 @@ class Objection(Message):
     at: datetime | None = None
     text: str = ""
     """The question, answer, message or supplement. For a survey, the reasons for differences."""
+    files: int = 0
+    """How many files came with the message or supplement."""
     aspects: list[PermitAspect] = []
     """Where the survey differs."""

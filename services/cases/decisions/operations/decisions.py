@@ -33,6 +33,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.decisions import DecisionView, ProposalView, ReturnedView
 from services.cases.contract.types.parties import PersonRef
 from services.cases.decisions.rules import (
+    ensure_as_proposed,
     ensure_conditions_fit,
     ensure_legal_basis,
     ensure_reasons_fit,
@@ -148,6 +149,8 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     row = case.row
     decision = _decision(case, request)
     outcome = decision.outcome
+    if request.as_proposed and row.proposal:
+        ensure_as_proposed(row.proposal, decision)
     ensure_conditions_fit(outcome, decision.all_conditions)
     if request.check_reasons and row.proposal:
         ensure_reasons_fit(row.proposal, decision)

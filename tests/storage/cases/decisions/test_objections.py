@@ -122,6 +122,7 @@ def test_each_unsolicited_supplement_must_be_confirmed_until_the_case_is_decided
     loaded = shown(driver, case)
     driver.request(SupplementCase(case_id=case.case_id, document_ids=[driver.uploaded(case)]), FIRM)
     assert codes(driver, AcceptNotice(**loaded)) == ["supplement"]
+    assert [each.files for each in driver.look(case, APPROVER).objections] == [0, 1]
     assert driver.request(AcceptNotice(**shown(driver, case)), CASEWORKER).status == "approved"
     assert kinds(driver, case) == []
 

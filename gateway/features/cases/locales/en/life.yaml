@@ -64,6 +64,7 @@ field:
   somebody_comes: The firm has ordered work that is not done. Closing the case cancels it. Wait if they still need it.
   not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
   document_not_sent: The document that the applicant asks for has not been added to the case.
+  differs_from_proposal: The form differs from the proposal. Check it, and use the button below the form if the changes are to apply.
   outcome_required: Choose the outcome of the decision.
   reasons_unchanged: You have reversed the outcome, but the reasons are still the proposal's. Rewrite them.
   dispensation_open: The notice applies for an exemption, which only a decision can settle.

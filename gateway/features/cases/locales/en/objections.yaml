@@ -4,6 +4,9 @@ objections:
   reason: "Reason: {text}"
   no_reason: Nobody has given a reason.
   why: Why is the difference acceptable?
+  see_files:
+    one: See 1 attachment on the case
+    other: See {count} attachments on the case
   see_survey:
     one: See the difference
     other: See {count} differences

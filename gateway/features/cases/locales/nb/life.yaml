@@ -64,6 +64,7 @@ field:
   somebody_comes: Foretaket har bestilt arbeid som ikke er utført. Det blir avlyst når saken avsluttes. Vent hvis de fortsatt trenger det.
   not_in_order: Grøften var ikke i orden sist vi så på den, og ingen ny befaring er bestilt.
   document_not_sent: Dokumentet som søkeren ber om, er ikke lagt i saken.
+  differs_from_proposal: Skjemaet er ikke likt forslaget. Kontroller det, og bruk knappen under skjemaet hvis endringene skal gjelde.
   outcome_required: Velg utfallet av vedtaket.
   reasons_unchanged: Du har snudd utfallet, men begrunnelsen er den samme som i forslaget. Skriv den om.
   dispensation_open: Meldingen har en søknad om dispensasjon. Den blir ikke avgjort uten et vedtak.

@@ -4,6 +4,9 @@ objections:
   reason: "Begrunnelse: {text}"
   no_reason: Ingen har begrunnet dette.
   why: Hvorfor kan avviket godtas?
+  see_files:
+    one: Se 1 vedlegg i saken
+    other: Se {count} vedlegg i saken
   see_survey:
     one: Se avviket
     other: Se {count} avvik

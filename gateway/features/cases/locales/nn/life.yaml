@@ -64,6 +64,7 @@ field:
   somebody_comes: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst når saka blir avslutta. Vent dersom dei framleis treng det.
   not_in_order: Grøfta var ikkje i orden sist vi såg på ho, og ingen ny synfaring er bestilt.
   document_not_sent: Dokumentet som søkjaren ber om, er ikkje lagt i saka.
+  differs_from_proposal: Skjemaet er ikkje likt forslaget. Kontroller det, og bruk knappen under skjemaet dersom endringane skal gjelde.
   outcome_required: Vel utfallet av vedtaket.
   reasons_unchanged: Du har snudd utfallet, men grunngivinga er den same som i forslaget. Skriv ho om.
   dispensation_open: Meldinga har ein søknad om dispensasjon. Han blir ikkje avgjord utan eit vedtak.

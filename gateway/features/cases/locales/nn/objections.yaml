@@ -4,6 +4,9 @@ objections:
   reason: "Grunngjeving: {text}"
   no_reason: Ingen har grunngjeve dette.
   why: Kvifor kan avviket godtakast?
+  see_files:
+    one: Sjå 1 vedlegg i saka
+    other: Sjå {count} vedlegg i saka
   see_survey:
     one: Sjå avviket
     other: Sjå {count} avvik

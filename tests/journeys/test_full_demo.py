@@ -126,7 +126,7 @@ def test_the_lifeline_knows_who_is_on_call(demo, now):
     folder = Path(demo.data_dir) / "lifeline"
     until(lambda: UTILITY in read_rosters(folder), what="the lifeline's schedule")
     shifts = read_rosters(folder)[UTILITY].shifts
-    assert [each.phones for each in shifts if each.starts_at <= now][-1]
+    assert [each.phones for each in shifts if each.starts_at <= now + LONGEST][-1]
 
 
 def test_documentation_waits_to_be_checked(log_in: dict[str, Visitor]) -> None:

@@ -1,9 +1,10 @@
 """Import legacy cases' files: `python -m services.documents.bring_files FOLDER`.
 
 FOLDER has one subfolder per case, named after the case number with `-` or `_` for a slash:
-`2019-1234`. Files in a case's `internt` subfolder are hidden from firms. The command can be
-interrupted and rerun: files already imported are skipped. Files are inspected and scanned for
-viruses like any upload, and are throttled so that users' uploads wait behind only a few.
+`2019-1234`. Files under a subfolder named `internt`, at any depth, are hidden from firms. The
+command can be interrupted and rerun: files already imported are skipped. Files are inspected and
+scanned for viruses like any upload, and are throttled so that users' uploads wait behind only a
+few.
 """
 
 from __future__ import annotations
@@ -80,8 +81,9 @@ def _import_file(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
             length = size_of_part(number, size)
             objects().put(part_key(upload_id, number), [content.read(length)], length)
     title = filenames.stem(filename)
+    is_internal = any(name.casefold() == INTERNAL for name in within.parent.parts)
     entry = Entry(
-        journal_type="X" if within.parts[0].casefold() == INTERNAL else "I",
+        journal_type="X" if is_internal else "I",
         title=title if len(title) >= MIN_TITLE_LENGTH else filename,
         dated_on=datetime.fromtimestamp(file.stat().st_mtime, OSLO).date(),
     )

@@ -77,6 +77,22 @@ def test_each_file_is_imported_once_and_internal_ones_stay_internal(
     assert "0 imported, 2 already imported" in capsys.readouterr().out
 
 
+def test_an_internal_folder_hides_its_files_at_any_depth(
+    store: ObjectStore, tmp_path: Path
+) -> None:
+    del store
+    consume(brought())
+    for name in ("tegninger/plan.pdf", "tegninger/Internt/skisse.pdf", "internt/2019/notat.pdf"):
+        file = tmp_path / "internt" / "2019-1234" / name
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_bytes(oversized(2048))
+    assert main([str(tmp_path / "internt"), "--utility", UTILITY]) == 0
+    while inspect_next_file():
+        pass
+    assert titles(SIRI) == ["notat", "plan", "skisse"]
+    assert titles(KARI) == ["plan"]
+
+
 def test_legacy_case_follows_its_newest_revision(store: ObjectStore) -> None:
     del store
     consume(brought(2), brought(1, firm_id="another"))

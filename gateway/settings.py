@@ -94,10 +94,13 @@ class GatewaySettings(ProcessSettings):
     bind: str = "127.0.0.1"
     """Address that the HTTP port binds to."""
     public_url: str = "http://localhost:8000"
-    """URL of the first utility's contractor portal. Links and provider callbacks are built from it.
+    """URL of the first utility's contractor portal. Provider callbacks are built from it. Links use
+    the address that `set-up` stored, so change that too.
     """
     operator_url: str = "http://operator.localhost:8000"
-    """URL of the first utility's operator portal."""
+    """URL of the first utility's operator portal. Links use the address that `set-up` stored, so
+    change that too.
+    """
     utility: str = "fjordby"
     """Code (a-z) of the utility served at `PUBLIC_URL` and `OPERATOR_URL`. Further utilities are
     added with `set-up`.
@@ -117,7 +120,7 @@ class GatewaySettings(ProcessSettings):
     """Secret key that signs the URLs of upload parts, and encrypts the addresses of WMS layers."""
     object_store: str = ""
     spool_dir: str = ""
-    """Folder where emergency reports are stored until notify has them; shared with the lifeline."""
+    """Folder for the spool of emergency reports; shared with the lifeline."""
     peer_port: int = Field(default=0, ge=0, le=65535)
     """Internal port, on `BIND`, at which other gateways replicate their spools; 0 turns replication
     off. Do not publish it.

@@ -47,8 +47,8 @@ class ProcessSettings(BaseSettings):
     """Secret HMAC key for stored hashes of codes and tokens; each service has its own."""
     telephony: Telephony = "sms_and_calls"
     """What the site's telephone providers offer: `sms_and_calls`, `sms` or `none`. In production
-    it is derived from `site.env`. The duty centre needs calls. Without SMS, every user sets up an
-    authenticator app.
+    it is derived from `site.env`. The duty centre needs calls. Without SMS, a user who needs a
+    second factor sets up an authenticator app.
     """
     workers: int = 16
     """RPC calls that one service process handles concurrently."""

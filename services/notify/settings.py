@@ -186,7 +186,9 @@ class TextHours(BaseSettings):
     texts_from_hour: int = Field(7, ge=0, le=23)
     """Hour (Oslo time) from which non-urgent SMS are sent."""
     texts_until_hour: int = Field(21, ge=1, le=24)
-    """Hour (Oslo time) from which non-urgent SMS wait until morning."""
+    """Hour (Oslo time) from which non-urgent SMS wait until morning. A user's own quiet hours
+    replace this and `TEXTS_FROM_HOUR`.
+    """
 
 
 class TextRate(BaseSettings):

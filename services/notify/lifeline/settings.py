@@ -21,7 +21,9 @@ class LifelineSettings(BaseSettings):
     lifeline_dir: Path
     """Folder for the lifeline's copy of the on-call roster and for Twilio's fallback documents."""
     lifeline_phones: Annotated[tuple[Phone, ...], NoDecode] = ()
-    """Comma-separated phone numbers to call until the lifeline has received a roster."""
+    """Comma-separated phone numbers to call while the lifeline has no roster, or the roster has no
+    phone for that time.
+    """
     fallback_port: int = Field(default=0, ge=0, le=65535)
     """Port, on `METRICS_HOST`, at which the lifeline serves Twilio's fallback documents under
     `/fallback/`; 0 leaves that to the proxy.

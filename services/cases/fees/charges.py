@@ -39,6 +39,7 @@ _CLERICAL = (
     "link_appeal",
     "refer",
     "correct_registration",
+    "route",
     "post_letter",
     "unpost_letter",
 )

@@ -33,7 +33,8 @@ from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.on_paper import registration
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
-from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, ELSEWHERE, FIRM, TRAINING
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, ELSEWHERE, FIRM, SYSTEM, TRAINING
+from tests.storage.cases.search.test_following_cases import NORTH
 
 EVERYTHING = GetInvoiceBasis(since=date(2026, 1, 1))
 NEIGHBOUR = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
@@ -255,6 +256,17 @@ def test_a_paper_case_that_staff_only_registered_and_corrected_is_withdrawn_for_
     set_price(driver, "case:RORM", 100_000)
     on = {"case_id": driver.request(registration(), CASEWORKER).case_id}
     driver.request(CorrectRegistration(**on, name="Pia Rettet", reason="Skrivefeil"), CASEWORKER)
+    driver.request(WithdrawCase(**on, registered={"received_on": clock.today()}), CASEWORKER)
+    assert lines(driver) == []
+
+
+def test_a_correction_that_moves_the_case_to_another_zone_is_not_handling(driver: Driver) -> None:
+    set_price(driver, "case:RORM", 100_000)
+    driver.request(NORTH, SYSTEM)
+    mistyped = registration(properties=[{**PROPERTY, "gnr": 614}])
+    on = {"case_id": driver.request(mistyped, CASEWORKER).case_id}
+    correction = CorrectRegistration(**on, values={"properties": [PROPERTY]}, reason="Skrivefeil")
+    assert driver.request(correction, CASEWORKER).zone == "nord"
     driver.request(WithdrawCase(**on, registered={"received_on": clock.today()}), CASEWORKER)
     assert lines(driver) == []
 

@@ -61,7 +61,7 @@ def uploads(actor: Actor) -> Rows:
 
 def sent_cases_only() -> ColumnElement[bool]:
     """Filter out audit entries about drafts, whose files are private to the firm."""
-    case_id = func.split_part(Audit.chain, ":", 2)
+    case_id = func.substr(Audit.chain, func.strpos(Audit.chain, ":") + 1)  # folder ids have a colon
     sent = exists().where(CaseAccess.case_id == case_id, CaseAccess.number.is_not(None))
     disposed = exists().where(Disposal.case_id == case_id)
     return or_(~Audit.chain.startswith("case:") & ~Audit.chain.startswith("reads:"), sent, disposed)

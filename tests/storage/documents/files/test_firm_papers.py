@@ -17,14 +17,17 @@ from services.documents.contract.folders import firm_folder, is_firm_folder
 from services.documents.contract.operations import (
     GetDocument,
     ListDocuments,
+    ListTrail,
     OpenContent,
     StartFirmUpload,
     StartUpload,
 )
 from services.documents.contract.types import DocumentView
+from services.documents.inspector.inspect_files import inspect_next_file
 from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.types.firms import FirmEmails
 from tests.storage.documents.stories import (
+    ADMINISTRATOR,
     CASE,
     ELSEWHERE,
     KARI,
@@ -40,8 +43,9 @@ from tests.storage.documents.stories import (
     run_operation,
     send,
 )
+from tests.support.inputs import oversized
 
-PAPER = b"%PDF-1.7 bevis"
+PAPER = oversized(2048)
 REGISTRAR = SIRI.model_copy(update={"roles": frozenset({"firm_registrar"})})
 ADMIN = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
 
@@ -127,3 +131,11 @@ def test_merged_firms_documents_pass_to_the_surviving_firm(store: ObjectStore) -
     for folder in (CASE, theirs.case_id):
         with pytest.raises(CaseUnknown):
             run_operation(ListDocuments(case_id=folder), STRANGER)
+
+
+def test_the_audit_log_shows_who_read_a_firms_document(store: ObjectStore) -> None:
+    document_id = proof(store).document_id
+    inspect_next_file()
+    run_operation(OpenContent(document_id=document_id), REGISTRAR)
+    reads = run_operation(ListTrail(tag="document_read"), ADMINISTRATOR).items
+    assert [(x.actor_id, x.facts["document_id"]) for x in reads] == [(SIRI.user_id, document_id)]

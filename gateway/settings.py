@@ -170,7 +170,9 @@ class GatewaySettings(ProcessSettings):
     wrong_secrets_a_minute: int = Field(default=30, gt=0)
     """Requests with an invalid session or API key per minute and client address."""
     refusals_at_once: int = Field(default=20, gt=0)
-    """Burst of refusals that an anonymous client gets at once; further ones are delayed by 4 s."""
+    """Burst of refusals that an anonymous client gets at once; further ones are delayed by 4 s, up
+    to 20 at a time.
+    """
     refusals_a_minute: int = Field(default=5, gt=0)
     """Sustained undelayed refusals per minute and client address."""
     person_requests_a_minute: int = Field(default=600, gt=0)
@@ -182,8 +184,8 @@ class GatewaySettings(ProcessSettings):
     key_burst: int = Field(default=60, gt=0)
     """Burst of requests allowed per API key."""
     drain_delay_seconds: float = Field(default=0, ge=0)
-    """Seconds after SIGTERM in which `/readyz` fails but requests are still served. Behind a load
-    balancer, set it above the time that the balancer needs to remove the gateway.
+    """Seconds after SIGTERM in which `/readyz` on `PORT` fails but requests are still served.
+    Behind a load balancer, set it above the time that the balancer needs to remove the gateway.
     """
     drain_seconds: int = 25
     """Seconds that running requests get to finish after SIGTERM."""

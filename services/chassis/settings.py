@@ -23,7 +23,7 @@ class ProcessSettings(BaseSettings):
     `sandbox`.
     """
     service: str = ""
-    """Name of the service, used in logs, audit entries and database sessions."""
+    """Name of the service, used in audit entries, traces and database sessions."""
     amqp_uri: str = ""
     """RabbitMQ URL with this process's own broker user."""
     broker_clustered: bool = False
@@ -53,7 +53,7 @@ class ProcessSettings(BaseSettings):
     workers: int = 16
     """RPC calls that one service process handles concurrently."""
     handlers: int = 4
-    """Events that one service process handles concurrently."""
+    """Events that one service process handles concurrently from each of its two queues."""
     run_relay: bool = False
     """Whether a service runs its own outbox relay, as a child process that is restarted if it ends
     or hangs. A small site sets it.
@@ -63,7 +63,9 @@ class ProcessSettings(BaseSettings):
     inbox_first_delay: float = 0.5
     """Seconds before an event's first retry. Each further delay is four times longer, up to 120."""
     fault_point: str = ""
-    """Named point at which the process kills itself, for crash tests."""
+    """`NAME:FILE`, for crash tests. If the file exists, the process deletes it and kills itself at
+    the named point.
+    """
 
     @property
     def has_sms(self) -> bool:

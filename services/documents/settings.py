@@ -26,8 +26,8 @@ class DocumentsSettings(BaseSettings):
     virus_scanner: str
     """`host:port` of the ClamAV daemon."""
     inspectors: int = Field(default=3, ge=2)
-    """Files that one inspector process inspects concurrently; at least 2. One firm never gets all
-    slots.
+    """Files that one inspector process inspects concurrently; at least 2. One firm's files at one
+    utility never take all slots.
     """
     nights_to_read_all: int = Field(default=30, ge=1)
     """Number of nights over which the integrity check reads and hashes every stored file."""

@@ -86,7 +86,9 @@ class SveveSettings(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     sveve: SveveAccount = SveveAccount()
-    """SMS provider that places no calls. It is tried after Twilio and Vonage, if they are set."""
+    """SMS provider that places no calls. A first attempt normally tries it after Twilio and Vonage,
+    if they are set; retries rotate the order.
+    """
 
 
 class OAuthClient(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
@@ -186,8 +188,8 @@ class TextHours(BaseSettings):
     texts_from_hour: int = Field(7, ge=0, le=23)
     """Hour (Oslo time) from which non-urgent SMS are sent."""
     texts_until_hour: int = Field(21, ge=1, le=24)
-    """Hour (Oslo time) from which non-urgent SMS wait until morning. A user's own quiet hours
-    replace this and `TEXTS_FROM_HOUR`.
+    """Hour (Oslo time) from which non-urgent SMS wait until morning, except some about account
+    security and duty. A user's own quiet hours replace this and `TEXTS_FROM_HOUR`.
     """
 
 
@@ -208,7 +210,7 @@ class TextPrice(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     text_price_ore: int = Field(0, ge=0)
-    """Price of one SMS in øre, shown to staff; 0 if unknown."""
+    """Price of one SMS segment in øre, shown to staff; 0 if unknown."""
 
 
 class WeeklyTests(BaseSettings):

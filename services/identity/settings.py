@@ -57,8 +57,9 @@ class IdentitySettings(BaseSettings):
     numbers have a separate budget of the same size.
     """
     sends_day_before_password: int = Field(default=2000, gt=0)
-    """SMS that anonymous clients may trigger in a day, in the whole installation. SMS to residents
-    have a separate budget of the same size.
+    """SMS about accounts, such as registration codes, that anonymous clients may trigger in a day,
+    in the whole installation. SMS that confirm a resident's subscription have a separate budget of
+    the same size. SMS about emergency reports are not counted.
     """
     invitations_day: int = Field(default=50, gt=0)
     """Invitations that one firm or utility may send in a day."""

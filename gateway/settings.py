@@ -95,7 +95,8 @@ class GatewaySettings(ProcessSettings):
     """Address that the HTTP port binds to."""
     public_url: str = "http://localhost:8000"
     """URL of the first utility's contractor portal. Provider callbacks are built from it. Links use
-    the address that `set-up` stored, so change that too.
+    the address that `set-up` stored, so change that too. Passkeys work only at the host name for
+    which they were created.
     """
     operator_url: str = "http://operator.localhost:8000"
     """URL of the first utility's operator portal. Links use the address that `set-up` stored, so
@@ -138,8 +139,9 @@ class GatewaySettings(ProcessSettings):
     duty_phone_shown: str = ""
     """Duty centre number shown by a gateway that has never received the utility's own number."""
     heartbeat: HeartbeatMonitor = HeartbeatMonitor()
-    """External dead man's switch. The gateway requests it every 30 s, and stops doing so while an
-    emergency report has been delayed for a minute, or notify or the lifeline is down.
+    """External dead man's switch. The gateway requests it every 30 s, except while an emergency
+    report or a code has been delayed for a minute, notify or the lifeline is down, or both the mail
+    and SMS accounts stay rejected.
     """
     telephony: Telephony = "sms_and_calls"
     twilio_account_sid: str = ""
@@ -170,8 +172,8 @@ class GatewaySettings(ProcessSettings):
     wrong_secrets_a_minute: int = Field(default=30, gt=0)
     """Requests with an invalid session or API key per minute and client address."""
     refusals_at_once: int = Field(default=20, gt=0)
-    """Burst of refusals that an anonymous client gets at once; further ones are delayed by 4 s, up
-    to 20 at a time.
+    """Burst of undelayed 4xx responses to anonymous requests per client address. Further ones wait
+    4 s, unless 20 are already waiting.
     """
     refusals_a_minute: int = Field(default=5, gt=0)
     """Sustained undelayed refusals per minute and client address."""
@@ -188,7 +190,7 @@ class GatewaySettings(ProcessSettings):
     Behind a load balancer, set it above the time that the balancer needs to remove the gateway.
     """
     drain_seconds: int = 25
-    """Seconds that running requests get to finish after SIGTERM."""
+    """Seconds that running requests get to finish after SIGTERM and `DRAIN_DELAY_SECONDS`."""
 
     @model_validator(mode="after")
     def require_trusted_proxies(self) -> Self:

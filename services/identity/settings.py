@@ -45,13 +45,19 @@ class IdentitySettings(BaseSettings):
     """Seconds for a register lookup, at most 3. A third of them is for connecting only."""
 
     resend_seconds: int = Field(default=60, gt=0)
-    """Seconds before a user may request another code."""
+    """Seconds before a code or an invitation may be resent. A new login sends a new code at once.
+    """
     sends_per_number_ten_minutes: int = Field(default=3, gt=0)
-    """Messages to one mobile number or e-mail address in ten minutes, for each cause."""
+    """Codes, confirmation and reset links, and account invitations to one mobile number or e-mail
+    address in ten minutes. Each cause has its own count: the account's owner, another user, an
+    anonymous client or a resident's subscription.
+    """
     sends_per_number_day: int = Field(default=10, gt=0)
-    """Messages to one mobile number or e-mail address in a day, for each cause."""
+    """The same messages to one mobile number or e-mail address in a day, for each cause."""
     sends_per_address_hour: int = Field(default=20, gt=0)
-    """Messages that one client address may trigger in an hour without a correct password."""
+    """Requests for a code or link that one client address may make in an hour without a correct
+    password.
+    """
     sends_day: int = Field(default=5000, gt=0)
     """Codes that the installation sends in a day after a correct password. Codes to unverified
     numbers have a separate budget of the same size.
@@ -62,7 +68,9 @@ class IdentitySettings(BaseSettings):
     the same size. SMS about emergency reports are not counted.
     """
     invitations_day: int = Field(default=50, gt=0)
-    """Invitations that one firm or utility may send in a day."""
+    """Account invitations, including resent ones, that one firm or the staff may send in a day, at
+    each utility.
+    """
     inactive_warn_days: int = Field(default=548, ge=90)
     """Days without a login before the account's owner is warned. A utility can override this and
     the next two in the portal.

@@ -47,7 +47,7 @@ class VonageAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors
     url: str = "https://api.nexmo.com"
     """Base URL of the Vonage API."""
     application_id: str = ""
-    """Application id. If empty, there is no second provider."""
+    """Application id. If empty, Vonage is not used."""
     private_key: SecretStr = SecretStr("")
     """The application's private key as PEM, with `\\n` for line breaks."""
     signature_secret: SecretStr = SecretStr("")
@@ -127,7 +127,7 @@ class MailSettings(BaseSettings):
     smtp_password: SecretStr = SecretStr("")
     """SMTP password; empty for OAuth, or if the server needs no login."""
     mail_from: str = ""
-    """Sender address of all mail."""
+    """Sender address of the portal's mail. `ALARMS_SMTP` can name another for alarms."""
     mail_oauth: OAuthClient = OAuthClient()
     """OAuth client for SMTP and IMAP (XOAUTH2). Each uses it if its own password is empty."""
     mail_ca: str = ""
@@ -175,8 +175,8 @@ class Mailbox(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     inbox: MailboxAccount = MailboxAccount()
-    """IMAP mailbox of `MAIL_FROM`, read for bounces and replies. Processed mail is deleted, and
-    mail that fails is flagged.
+    """IMAP mailbox of `MAIL_FROM`, read for bounces and replies. Mail that cannot be processed is
+    flagged. All other mail is deleted, even if it is not about the portal.
     """
 
 
@@ -189,7 +189,8 @@ class TextHours(BaseSettings):
     """Hour (Oslo time) from which non-urgent SMS are sent."""
     texts_until_hour: int = Field(21, ge=1, le=24)
     """Hour (Oslo time) from which non-urgent SMS wait until morning, except some about account
-    security and duty. A user's own quiet hours replace this and `TEXTS_FROM_HOUR`.
+    security, duty, emergency reports and public notices. A user's own quiet hours replace this and
+    `TEXTS_FROM_HOUR`.
     """
 
 
@@ -199,8 +200,9 @@ class TextRate(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     texts_a_minute: int = Field(30, ge=0)
-    """Non-urgent SMS per minute, for all notify replicas together, so that emergencies and codes do
-    not wait in the provider's queue; 0 for no limit.
+    """SMS per minute, for all notify replicas together; 0 for no limit. Codes and emergency paging
+    are exempt, and so find a short queue at the provider. Alerts to residents are limited, even
+    urgent ones.
     """
 
 

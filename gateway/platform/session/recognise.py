@@ -111,7 +111,7 @@ async def _session(
             secret,
             portal,
             request.scope["trace"],
-            passive=UNATTENDED in request.headers,
+            passive=UNATTENDED in request.headers and not secret.startswith(API_KEY_BEGINS),
             address=address,
         )
     except RemoteRefusal as refusal:

@@ -96,6 +96,13 @@ async def test_key_in_a_cookie_is_ignored(client: AsyncClient, bus: Bus) -> None
     assert bus.of(CheckApiKey) == []
 
 
+async def test_a_key_cannot_hide_its_use_as_a_background_request(
+    client: AsyncClient, bus: Bus
+) -> None:
+    await client.get("/api/v1/cases", headers={**KEY, "X-Unattended": "1"})
+    assert [asked.request.caller.address for asked in bus.of(CheckApiKey)] == ["127.0.0.1"]
+
+
 async def test_pages_are_closed_to_keys(client: AsyncClient) -> None:
     for path in ("/saker", "/min-side", "/foretak/api-nokler"):
         assert (await client.get(path, headers=KEY)).status_code == 403

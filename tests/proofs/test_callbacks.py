@@ -143,10 +143,15 @@ def test_only_genuine_callbacks_change_the_status_in_any_order(
     sent = [*((each, 204) for each in true + again), *((each, 403) for each in lies)]
     RANDOM.shuffle(sent)
     home = testbed.base_url.rstrip("/")
-    with httpx.Client(timeout=30) as http, ThreadPoolExecutor(AT_ONCE) as pool:
-        answers = list(pool.map(lambda each: send(home, http, each[0]), sent))
-    wrong = [(each, code) for (each, due), code in zip(sent, answers, strict=True) if code != due]
-    assert wrong == []
+
+    def wrongly_answered(share):
+        # A shared client can close an idle connection just as another thread takes it.
+        with httpx.Client(timeout=30) as http:
+            return [(each, code) for each, due in share if (code := send(home, http, each)) != due]
+
+    with ThreadPoolExecutor(AT_ONCE) as pool:
+        wrong = pool.map(wrongly_answered, (sent[n::AT_ONCE] for n in range(AT_ONCE)))
+        assert [each for share in wrong for each in share] == []
     engine = create_engine(testbed.database_urls["notify"])
     with engine.connect() as connection:
         found = dict(connection.execute(select(Delivery.id, Delivery.state)).all())

@@ -10,10 +10,9 @@ from gateway.platform.limits.admission import RELEASE
 from gateway.platform.manifests import is_urgent
 from gateway.platform.refusals import Overloaded
 from gateway.platform.session.csrf import SAFE_METHODS
-from gateway.platform.session.recognise import UNATTENDED
+from gateway.platform.session.recognise import is_background
 from gateway.platform.state import gateway_of
 
-EVENT_STREAM = "text/event-stream"
 RETRY_SECONDS = (3, 8)
 """The range of `Retry-After`, so that refused clients do not all return at once."""
 
@@ -24,7 +23,7 @@ async def admit(request: Request) -> None:
     Raises Overloaded, or ClientDisconnect if the client has left meanwhile.
     """
     admission, is_read = gateway_of(request).admission, request.method in SAFE_METHODS
-    background = UNATTENDED in request.headers or request.headers.get("accept") == EVENT_STREAM
+    background = is_background(request)
     if not (is_read or background) or is_urgent(request.scope["path"]):
         return
     release = admission.try_admit()

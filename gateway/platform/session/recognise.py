@@ -25,11 +25,6 @@ from services.identity.contract.types.login import CheckedSession
 
 _KEY = re.compile(r"[\x21-\x7e]{1,100}")
 _LONGEST_SECRET = 200
-UNATTENDED = "x-unattended"
-"""Header that marks a page's background requests.
-
-They do not reset the session's idle timeout, and are the first to be refused under load.
-"""
 
 
 async def recognise(
@@ -64,6 +59,14 @@ async def recognise(
         by_cookie=by_cookie,
         session=session,
     )
+
+
+def is_background(request: Request) -> bool:
+    """Return whether a page made the request by itself: an event stream, or with `X-Unattended`.
+
+    Such requests do not reset the session's idle timeout, and are refused first under load.
+    """
+    return "x-unattended" in request.headers or request.headers.get("accept") == "text/event-stream"
 
 
 def language_of(request: Request) -> Language:
@@ -111,7 +114,7 @@ async def _session(
             secret,
             portal,
             request.scope["trace"],
-            passive=UNATTENDED in request.headers and not secret.startswith(API_KEY_BEGINS),
+            passive=is_background(request) and not secret.startswith(API_KEY_BEGINS),
             address=address,
         )
     except RemoteRefusal as refusal:

@@ -71,10 +71,13 @@ async def test_an_open_stream_keeps_no_idle_session_alive(check: SessionCheck, b
     assert [requested.request.passive for requested in bus.of(CheckSession)] == [True, False]
 
 
-async def test_background_fetch_does_not_extend_the_session(client: AsyncClient, bus: Bus) -> None:
+@pytest.mark.parametrize("marker", [{"X-Unattended": "1"}, {"Accept": "text/event-stream"}])
+async def test_background_request_does_not_extend_the_session(
+    client: AsyncClient, bus: Bus, marker: dict[str, str]
+) -> None:
     bus.open_session("kari", KARI)
     headers = by_cookie("kari", csrf=False)
-    await client.get("/saker", headers={**headers, "X-Unattended": "1"})
+    await client.get("/saker", headers=headers | marker)
     await client.get("/saker", headers=headers)
     assert [requested.request.passive for requested in bus.of(CheckSession)] == [True, False]
 

@@ -116,3 +116,24 @@ def test_logging_out_asks_about_unsent_photos_and_clears_the_phone(
     assert phone.page.evaluate(STORED) == {"photos": 0, "pages": 0}
     phone.page.context.set_offline(False)
     expect(phone.page.locator("body:not([data-signed-in])")).to_be_attached()
+
+
+def test_logging_out_everywhere_also_clears_this_phone(
+    new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
+) -> None:
+    with Visitor(testbed) as firm:
+        firm.log_in(*FIRM_ADMIN)
+        draft = firm.post("/cases", {"type": "RORM"})["case_id"]
+    phone = new_client(service_workers="allow")
+    phone.log_in_anew(*FIRM_ADMIN)
+    go_offline_with(phone, draft)
+    take_photo(phone, draft, inputs[PHOTO])
+    phone.page.context.route("**/uploads", lambda upload: upload.abort())
+    phone.page.context.set_offline(False)
+    phone.open("/min-side/sikkerhet")
+    assert phone.page.evaluate(STORED)["photos"] == 1
+
+    phone.page.once("dialog", lambda dialog: dialog.accept())
+    phone.press("Logg ut overalt")
+    expect(phone.page.locator("body:not([data-signed-in])")).to_be_attached()
+    assert phone.page.evaluate(STORED) == {"photos": 0, "pages": 0}

@@ -36,7 +36,7 @@ def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[An
     and until staff have checked a doubt about that.
     """
     if case.row.form.keys().isdisjoint((OLD_METER, NEW_METER)):
-        return []
+        return list(_properties(case))  # the new meter's number may be sent later
     shown = case.type.visible(case.row.form)
     is_current = is_reported_now or case.row.status in {"draft", *BEING_HANDLED}
     is_current |= bool(DOUBTED.get(case.row))
@@ -46,7 +46,7 @@ def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[An
         *_against_cases(case, shown),
         *(_against_register(case, shown) if is_current else ()),
         *_readings(case, shown),
-        *_properties(case, shown),
+        *_properties(case),
     ):
         found.setdefault(each.field, each)
     return list(found.values())
@@ -138,9 +138,11 @@ def _readings(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
         yield warning(case.type, "new_meter_reading", "reading_not_new", f"{new:.10g}")
 
 
-def _properties(case: GuardedCase, shown: Values) -> Iterator[AnswerWarning]:
-    places = case.type.properties(shown)
-    if len(places) > 1 and asked_fields(case):
+def _properties(case: GuardedCase) -> Iterator[AnswerWarning]:
+    if not asked_fields(case):
+        return
+    places = case.type.properties(case.type.visible(case.row.form))
+    if len(places) > 1:
         first = places[0].address or places[0].plot
         yield warning(case.type, case.type.property_field, "meter_on_first_property", first)
 

@@ -256,6 +256,16 @@ def test_a_job_on_several_properties_is_questioned(life):
     assert warnings == {"meter_unknown": "1000", "meter_on_first_property": "Storgata 3"}
 
 
+@pytest.mark.parametrize(
+    ("kind", "expected"), [("new", {"meter_on_first_property": "Storgata 3"}), ("hand_out", {})]
+)
+def test_several_properties_are_questioned_before_the_new_number_is_known(life, kind, expected):
+    neighbour = PLACE | {"bnr": 999, "address": "Storgata 3"}
+    case = life.others.register("VMAL", meter_work=kind, properties=[neighbour, PLACE])
+
+    assert {x.code: x.value for x in life.others.reload(case).meter_warnings} == expected
+
+
 def test_a_swap_at_an_address_that_was_never_imported_questions_no_neighbour(life):
     accept(life, on_paper(life))
 

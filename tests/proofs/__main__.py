@@ -72,7 +72,8 @@ def run(proof: Proof) -> tuple[bool, str]:
     if pytest.returncode:
         sys.stdout.write("\n".join(lines) + "\n")  # whole: the instance's logs are deleted
     measured = [line for line in lines if line.startswith(MEASURED)]
-    return pytest.returncode == 0, "; ".join([*lines[-1:], *measured])
+    holds = pytest.returncode == 0 and " passed" in lines[-1]  # 0 also if every test is skipped
+    return holds, "; ".join([*lines[-1:], *measured])
 
 
 def chosen() -> list[Proof]:

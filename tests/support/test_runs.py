@@ -52,6 +52,16 @@ def test_the_tests_of_every_proof_exist() -> None:
     assert [test for proof in PROOFS for test in proof.tests if not (ROOT / test).exists()] == []
 
 
+@pytest.mark.parametrize(("body", "holds"), [("pass", True), ("pytest.skip()", False)])
+def test_a_proof_holds_only_if_a_test_ran(tmp_path: Path, body: str, holds: bool) -> None:
+    (tmp_path / "conftest.py").write_text(
+        "from hypothesis import settings\n\nsettings.register_profile('proofs')\n"
+    )
+    test = tmp_path / "test_sample.py"
+    test.write_text(f"import pytest\n\ndef test_sample():\n    {body}\n")
+    assert proofs.run(Proof("sample", "A claim", (str(test),)))[0] is holds
+
+
 def test_proof_results_are_merged_in_the_data_folder(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

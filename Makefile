@@ -71,10 +71,10 @@ manual-pictures:  ## retake the user manual's screenshots from a temporary demo
 images:  ## build the images, run them, and do the main job with the containers; as root
 	@$(LOCAL) images
 
-browsers:  ## the main job in Firefox and in Safari's engine
+browsers:  ## submit a notice and a meter swap in Firefox and in Safari's engine
 	@BROWSERS=firefox $(LOCAL) test tests/browsers $(ARGS)
 
-fuzz:  ## send requests generated from the OpenAPI description, as each role
+fuzz:  ## send requests generated from the OpenAPI description
 	@$(LOCAL) fuzz $(ARGS)
 
 faults:  ## mutation testing with 60 faults; ARGS="--seed 1"

@@ -103,7 +103,7 @@ class GatewaySettings(ProcessSettings):
     change that too.
     """
     utility: str = "fjordby"
-    """Code (a-z) of the utility served at `PUBLIC_URL` and `OPERATOR_URL`. Further utilities are
+    """Code of the utility served at `PUBLIC_URL` and `OPERATOR_URL`. Further utilities are
     added with `set-up`.
     """
     utility_hosts: dict[str, dict[Portal, str]] = {}

@@ -54,7 +54,7 @@ docs/behaviour/reports.md:
   at most ten years apart: services.cases.reports.operations:MAX_PERIOD
   in the past 365 days: services.cases.reports.sweeps:PUBLISHED_PERIOD
 docs/behaviour/rules.md:
-  at most a year ahead: services.cases.opinions.operations.opinions:LONGEST_WAIT
+  at most 366 days ahead: services.cases.opinions.operations.opinions:LONGEST_WAIT
 docs/configuration.md:
   has been delayed for a minute: gateway.emergency.heartbeat:LATE
   or e-mail address in a day: services.identity.store.sends:DAY
@@ -70,7 +70,7 @@ docs/meters.md:
 docs/owners.md:
   an answer within a week: services.cases.owners.rules:TIME_TO_ANSWER
 docs/paper-cases.md:
-  up to a year ago: services.cases.staff_cases.operations.registration:MAX_AGE
+  up to 366 days ago: services.cases.staff_cases.operations.registration:MAX_AGE
   six weeks, unless a party: services.cases.case.deemed_grant:PERIOD
 docs/providers/login.md:
   Cache | 24 hours: services.identity.store.enhetsregisteret:CACHE_TTL

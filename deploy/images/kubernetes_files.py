@@ -151,7 +151,8 @@ def _labels(release: str, name: str) -> Data:
 
 def _checksum(*parts: object) -> str:
     """Return a short hash. Every input includes a random password, so it reveals nothing."""
-    return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:16]
+    digest = hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()
+    return f"sha256-{digest[:16]}"  # without a prefix, Helm reads one like 123e9 as a number
 
 
 def _values(cluster: Cluster, checksums: Data) -> dict[str, Any]:

@@ -57,6 +57,12 @@ def test_each_private_key_is_in_one_secret(tmp_path: Path) -> None:
     assert holders == {("identity-keys", "token-private.json"), ("notify-keys", "seal-private.key")}
 
 
+def test_no_checksum_can_be_read_as_a_number(tmp_path: Path) -> None:
+    """Helm reads an unquoted 80895800266788e9 as a number, which the chart's schema refuses."""
+    checksums = generate(tmp_path)[1]["site"]["checksums"].values()
+    assert {each.partition("-")[0] for each in checksums} == {"sha256"}
+
+
 def test_only_the_checksums_of_affected_processes_change(tmp_path: Path) -> None:
     before = generate(tmp_path)[1]["site"]["checksums"]
     after = generate(tmp_path, TWILIO_FROM="+4759441111")[1]["site"]["checksums"]

@@ -142,17 +142,18 @@ async def _spool_call(
     """
     gateway, caller = gateway_of(http), params.get("From", "")
     known = answering.is_number(caller)
-    on_call = phones_on_call(gateway.settings, utility, clock.now())
-    ours = (gateway.portals.duty_phone(utility), params.get("To", ""), *on_call)
+    description = texts().text(f"incoming.outcome.{outcome}", "nb")
+    if known and outcome != "answered":
+        description += " " + texts().text("incoming.call_back", "nb")
     facts: dict[str, Any] = {
         "utility": utility,
         "place": {"text": texts().text("incoming.place", "nb")},
-        "description": texts().text(f"incoming.outcome.{outcome}", "nb"),
+        "description": description,
         "severity": SEVERITY[outcome],
         "unwritten": True,
         "reporter": {
             "name": texts().text("incoming.caller" if known else "incoming.hidden", "nb"),
-            "phone": next(filter(answering.is_number, (caller, *ours)), ""),
+            "phone": caller if known else "",
         },
     }
     try:

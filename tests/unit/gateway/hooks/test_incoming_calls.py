@@ -122,18 +122,20 @@ async def test_unanswered_call_is_critical_and_recorded(
     assert reported.request.recording == recording["RecordingUrl"]
 
 
-async def test_hang_up_or_withheld_number_still_creates_a_report(
-    client: AsyncClient, gateway: Gateway
+@pytest.mark.parametrize(
+    ("caller", "name", "phone"),
+    [("+4799900077", "Innringer", "+4799900077"), ("anonymous", "Innringer med skjult nummer", "")],
+)
+async def test_hang_up_creates_a_report_that_asks_to_call_back_only_a_known_number(
+    client: AsyncClient, gateway: Gateway, caller: str, name: str, phone: str
 ) -> None:
-    hidden = {**TOLD, "From": "anonymous", "To": "+4755567815"}
-    await provider(client, f"{VOICE}/ended?utility=fjordby", hidden)
+    call = {**TOLD, "From": caller, "To": "+4755567815"}
+    await provider(client, f"{VOICE}/ended?utility=fjordby", call)
     report = spooled_report(gateway)
     assert report is not None
     assert ("la på" in report.description, report.severity) == (True, 2)
-    assert (report.reporter.name, report.reporter.phone) == (
-        "Innringer med skjult nummer",
-        "+4755567815",
-    )
+    assert (report.reporter.name, report.reporter.phone) == (name, phone)
+    assert report.description.endswith(". Ring tilbake.") == bool(phone)
 
 
 async def test_reference_collision_with_another_utility_loses_no_call(

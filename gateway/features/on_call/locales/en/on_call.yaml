@@ -86,8 +86,9 @@ incoming:
   place: Call to the duty centre
   outcome:
     answered: The duty officer answered.
-    unanswered: No one answered. Call back.
-    given_up: The caller hung up before anyone answered. Call back.
+    unanswered: No one answered.
+    given_up: The caller hung up before anyone answered.
+  call_back: Call back.
   caller: Caller
   hidden: Caller with a withheld number
   press: Call to the duty centre. Press 1 to answer.

@@ -86,8 +86,9 @@ incoming:
   place: Anrop til vakttelefonen
   outcome:
     answered: Vakten svarte.
-    unanswered: Ingen svarte. Ring tilbake.
-    given_up: Innringeren la på før noen svarte. Ring tilbake.
+    unanswered: Ingen svarte.
+    given_up: Innringeren la på før noen svarte.
+  call_back: Ring tilbake.
   caller: Innringer
   hidden: Innringer med skjult nummer
   press: Anrop til vakttelefonen. Trykk 1 for å svare.

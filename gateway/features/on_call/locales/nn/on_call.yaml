@@ -86,8 +86,9 @@ incoming:
   place: Anrop til vakttelefonen
   outcome:
     answered: Vakta svara.
-    unanswered: Ingen svara. Ring tilbake.
-    given_up: Innringjaren la på før nokon svara. Ring tilbake.
+    unanswered: Ingen svara.
+    given_up: Innringjaren la på før nokon svara.
+  call_back: Ring tilbake.
   caller: Innringjar
   hidden: Innringjar med skjult nummer
   press: Anrop til vakttelefonen. Trykk 1 for å svare.

@@ -182,7 +182,8 @@ def _fill_in(task: Task) -> dict[str, str]:
     """Return the template values with the secret decrypted. The result must not be stored."""
     values = {**links.at_utility(task.values, task.portals), "utility": task.sender}
     placeholder = message(task.message).secret
-    if placeholder is None or task.step == "look_up":
+    # A look-up without the provider's id compares the whole text, so it needs the secret too.
+    if placeholder is None or (task.step == "look_up" and task.sealed is None):
         return values
     if task.sealed is None:
         raise ValueError("the secret has been erased")

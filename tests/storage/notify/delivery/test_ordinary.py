@@ -9,6 +9,7 @@ from sqlalchemy import update
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
+from services.chassis.seal import seal
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.notify.contract.operations.deliveries import ListDeliveries
 from services.notify.delivery.enqueue import queue_message
@@ -37,6 +38,24 @@ def test_sms_is_looked_up_after_a_lost_response(driver: Driver) -> None:
     found = driver.delivery()
     assert (found.state, found.provider_id) == ("delivered", "SM1")
     assert len(driver.telephone.texts) == 1
+
+
+def test_sms_with_a_secret_link_is_found_after_a_lost_response(driver: Driver) -> None:
+    owner = Recipient("owner:per", "nb", "", mobile=NORAS_MOBILE)
+    values = dict.fromkeys(("number", "firm", "answer_by", "day"), "x")
+    values["link"] = "https://portal.example/eier/{token}"
+    driver.telephone.planned = [Unknown("answer lost")]
+    with begin(SYSTEM) as work:
+        queue_message(
+            work, "owner_asked", [owner], lambda _: values, sealed=seal("s3cret"), utility=UTILITY
+        )
+    driver.deliver()
+    [(_, body)] = driver.telephone.texts
+    assert "/eier/s3cret" in body
+    driver.telephone.kept = [("SM1", NORAS_MOBILE, body, "delivered")]
+    driver.later(seconds=61)
+    driver.deliver()
+    assert (driver.delivery().state, len(driver.telephone.texts)) == ("delivered", 1)
 
 
 def test_a_text_the_provider_never_saw_is_sent_again(driver: Driver) -> None:

@@ -106,6 +106,7 @@ async def test_unanswered_call_is_critical_and_recorded(
     assert report is not None
     assert (report.severity, report.unwritten) == (1, True)
     assert "<Record" in output
+    assert "telefonnummeret ditt" in output, "a hidden caller cannot be called back without it"
     assert f"ref={report.reference}" in output
     recording = {"RecordingSid": "RE1", "RecordingUrl": "https://opptak.example/RE1"}
     address = f"{VOICE}/recorded?ref={report.reference}"

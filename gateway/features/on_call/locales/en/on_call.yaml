@@ -93,4 +93,4 @@ incoming:
   hidden: Caller with a withheld number
   press: Call to the duty centre. Press 1 to answer.
   thanks: Thank you. We will call you as soon as we can. If lives are in danger, call 110.
-  say_it: We cannot reach the duty officer right now. Say who you are, where it is and what has happened. We will call you as soon as we can.
+  say_it: We cannot reach the duty officer right now. Say your name and phone number, where it is and what has happened. We will call you as soon as we can.

@@ -93,4 +93,4 @@ incoming:
   hidden: Innringer med skjult nummer
   press: Anrop til vakttelefonen. Trykk 1 for å svare.
   thanks: Takk. Vi ringer deg så snart vi kan. Er det fare for liv, ring 110.
-  say_it: Vi får ikke tak i vakten akkurat nå. Si hvem du er, hvor det er og hva som har skjedd. Vi ringer deg så snart vi kan.
+  say_it: Vi får ikke tak i vakten akkurat nå. Si navnet og telefonnummeret ditt, hvor det er og hva som har skjedd. Vi ringer deg så snart vi kan.

@@ -93,4 +93,4 @@ incoming:
   hidden: Innringjar med skjult nummer
   press: Anrop til vakttelefonen. Trykk 1 for å svare.
   thanks: Takk. Vi ringjer deg så snart vi kan. Er det fare for liv, ring 110.
-  say_it: Vi får ikkje tak i vakta akkurat no. Sei kven du er, kvar det er og kva som har skjedd. Vi ringjer deg så snart vi kan.
+  say_it: Vi får ikkje tak i vakta akkurat no. Sei namnet og telefonnummeret ditt, kvar det er og kva som har skjedd. Vi ringjer deg så snart vi kan.

@@ -22,7 +22,7 @@ from tests.unit.telephone.site import ON_CALL, Site
 CALLER = "+4740000001"
 
 
-@pytest.mark.parametrize(("caller", "stored"), [(CALLER, CALLER), ("anonymous", "+4755567815")])
+@pytest.mark.parametrize(("caller", "stored"), [(CALLER, CALLER), ("anonymous", "")])
 def test_the_officer_is_called_from_our_own_number(site: Site, caller: str, stored: str) -> None:
     call = site.ring(caller)
     leg = site.answered_leg(call, 0)

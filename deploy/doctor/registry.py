@@ -13,6 +13,7 @@ CHECKS: tuple[Check, ...] = (
     Check("store", "store:check_store", ("gateway", "documents", "documents-inspector", "backup")),
     Check("fallback", "fallback:check_fallback", ("gateway",)),
     Check("scanner", "scanner:check_scanner", ("documents-inspector",)),
+    Check("confinement", "confinement:check_confinement", ("documents-inspector",)),
     # Mail
     Check("smtp", "mail:check_smtp", ("notify",)),
     Check("imap", "mail:check_imap", ("notify",)),

@@ -1,4 +1,4 @@
-"""Read the sheets of a workbook in a child process.
+"""Read the sheets of a workbook in a sandboxed child process.
 
 calamine allocates a sheet's whole rectangle, so one stray cell far from the table can take
 gigabytes. The child has a memory limit and a time limit.
@@ -20,17 +20,18 @@ SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """File signatures of ZIP (.xlsx, .ods) and OLE (.xls, and any password-protected workbook)."""
 TIMEOUT_SECONDS = 25
 _READER = Path(__file__).with_name("workbook_reader.py")
+_ROOT = Path(__file__).parents[3]
 
 
 def read_sheets(content: bytes) -> dict[str, list[bytes]]:
     """Return the visible, non-empty sheets by name, for `sheet_rows`. Raises NoTable."""
     try:
         child = subprocess.run(
-            [sys.executable, "-I", "-B", str(_READER)],
+            [sys.executable, "-P", "-s", "-B", str(_READER)],
             input=content,
             capture_output=True,
             timeout=TIMEOUT_SECONDS,
-            env={},
+            env={"PYTHONPATH": str(_ROOT)},
             check=False,
         )
     except subprocess.TimeoutExpired:

@@ -1,15 +1,15 @@
 """The child process of `workbook.py`: a workbook on standard input, JSON lines on standard output.
 
 Each sheet is a line with its name, then a line `[row number, cell, ...]` for each non-empty row.
-On failure, the last line on standard error is the reason. This imports nothing of the portal, so
-that it starts quickly.
+On failure, the last line on standard error is the reason. Of the portal, this imports only the
+sandbox, so that it starts quickly.
 """
 
 from __future__ import annotations
 
+import codecs
 import io
 import json
-import resource
 import sys
 import zipfile
 from collections.abc import Iterator
@@ -24,6 +24,9 @@ from python_calamine import (
     SheetVisibleEnum,
 )
 
+from services.chassis.confinement import confine
+
+CPU_SECONDS = 25
 MAX_MEMORY = 1024 * 2**20
 MAX_UNPACKED = 256 * 2**20
 MAX_OUTPUT = 128 * 2**20
@@ -73,11 +76,18 @@ def _unpacked_size(content: bytes) -> int:
         return sum(part.file_size for part in archive.infolist())
 
 
+def _preload() -> None:
+    """Import what the sandboxed process could not load."""
+    sys.modules["numpy"] = None  # type: ignore[assignment]  # openpyxl would start its threads
+    import openpyxl  # noqa: F401 - `_zero_padded` uses it
+
+    codecs.lookup("cp437")  # for old ZIP file names
+
+
 def main() -> str | None:
     """Convert the workbook; return the reason if that fails."""
-    resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY, MAX_MEMORY))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    sys.modules["numpy"] = None  # type: ignore[assignment]  # openpyxl would start its threads
+    _preload()
+    confine(CPU_SECONDS, MAX_MEMORY)
     content, written = sys.stdin.buffer.read(), 0
     if _unpacked_size(content) > MAX_UNPACKED:
         return "too_large"

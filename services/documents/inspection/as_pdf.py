@@ -6,7 +6,6 @@ The converter can therefore access only its own installation and a temporary fol
 
 from __future__ import annotations
 
-import resource
 import shutil
 import subprocess
 import sys
@@ -14,11 +13,7 @@ import tempfile
 from pathlib import Path
 from typing import IO, BinaryIO
 
-from services.documents.inspection.confinement import (
-    block_network,
-    landlock_version,
-    restrict_file_access,
-)
+from services.chassis.confinement import MAX_FILE_BYTES, Workspace, confine, missing_features
 from services.documents.inspection.whole import END_MARKER
 
 LIBREOFFICE = Path("/usr/lib/libreoffice/program/soffice.bin")
@@ -40,15 +35,13 @@ READABLE_PATHS = [
         DRAWING,
     )
 ]
-SOCKETS = Path("/tmp")  # noqa: S108 - LibreOffice requires this path
-"""The folder in which LibreOffice creates its single-instance socket, which is never used here."""
 CPU_SECONDS = 20
 """The CPU limit per conversion. A 100-page report takes about three seconds."""
 TIMEOUT_SECONDS = 45
 """The wall-clock limit per conversion. Must be below `isolation.DEADLINE_SECONDS`."""
 MEMORY = 3 * 1024**3
 """The converter's address space limit in bytes. It typically uses a tenth."""
-MAX_BYTES = 100 * 1024 * 1024
+MAX_BYTES = MAX_FILE_BYTES
 RESTART_EXIT_CODE = 81
 """The exit status with which LibreOffice asks to be restarted after creating its profile."""
 SETTINGS = (
@@ -62,7 +55,7 @@ SETTINGS = (
 
 def can_convert(format: str) -> bool:
     """Return whether the format's converter is installed and the kernel can sandbox it."""
-    return landlock_version() > 0 and (format == "dxf" or LIBREOFFICE.exists())
+    return not missing_features() and (format == "dxf" or LIBREOFFICE.exists())
 
 
 def write_pdf(file: BinaryIO, format: str, out: IO[bytes]) -> None:
@@ -97,7 +90,7 @@ def _office(folder: Path, format: str) -> list[str]:
 
 def _run(command: list[str], folder: Path) -> int:
     """Run the converter in the sandbox and return its exit status. Raises TimeoutExpired."""
-    done = subprocess.run(
+    return subprocess.run(
         command,
         cwd=folder,
         env={"HOME": str(folder), "TMPDIR": str(folder), "LANG": "C.UTF-8"},
@@ -106,21 +99,9 @@ def _run(command: list[str], folder: Path) -> int:
         stderr=subprocess.DEVNULL,
         close_fds=False,  # ours are close-on-exec; closing needs privileges or is slow
         timeout=TIMEOUT_SECONDS,
-        preexec_fn=lambda: _confine(folder),
+        preexec_fn=lambda: confine(CPU_SECONDS, MEMORY, Workspace(folder, READABLE_PATHS)),
         check=False,
-    )
-    for left in SOCKETS.glob("OSL_PIPE_SingleOfficeIPC_*"):  # desktop socket names have a user id
-        left.unlink(missing_ok=True)
-    return done.returncode
-
-
-def _confine(folder: Path) -> None:
-    resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS + 1))
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
-    resource.setrlimit(resource.RLIMIT_FSIZE, (MAX_BYTES, MAX_BYTES))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    restrict_file_access(READABLE_PATHS, folder, SOCKETS)
-    block_network()
+    ).returncode
 
 
 def _write_settings(folder: Path) -> None:

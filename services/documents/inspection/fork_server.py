@@ -10,7 +10,6 @@ from __future__ import annotations
 import gc
 import json
 import os
-import resource
 import signal
 import socket
 import sys
@@ -19,6 +18,7 @@ from typing import Any, BinaryIO
 import magic
 from PIL import Image
 
+from services.chassis.confinement import confine
 from services.documents.inspection import (
     as_built,
     as_pdf,
@@ -90,13 +90,14 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
         try:
             requests.close()
             about, opened = json.loads(request), os.fdopen(file, "rb", closefd=False)
-            if "pdf_of" in about:  # converters must open files, so they have their own sandbox
+            if "pdf_of" in about:  # this child only copies bytes; the converter is confined
                 _convert(opened, reply, about["pdf_of"])
                 return
             if {"layer", "as_built"} & about.keys() or about.get("expected"):
                 systems.open_database()
             if "layer" in about:
                 layer.load_reader(os.pread(file, 16, 0))
+            os.closerange(0, 3)
             confine(_cpu_seconds(about), LAYER_MEMORY if "layer" in about else MEMORY)
             if "page" in about:
                 _write(reply, _draw(opened, **about))
@@ -216,18 +217,6 @@ def _survey(subject: Subject, expected: Expected) -> bytes:
 def _write(reply: int, data: bytes) -> None:
     while data:
         data = data[os.write(reply, data) :]
-
-
-def confine(cpu_seconds: int = CPU_SECONDS, memory: int = MEMORY) -> None:
-    """Limit this process's CPU time and memory, and forbid opening files or sockets.
-
-    The process also cannot write to regular files that are already open.
-    """
-    os.closerange(0, 3)
-    resource.setrlimit(resource.RLIMIT_CPU, (cpu_seconds, cpu_seconds + 1))
-    resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
-    for none in (resource.RLIMIT_FSIZE, resource.RLIMIT_CORE, resource.RLIMIT_NOFILE):
-        resource.setrlimit(none, (0, 0))
 
 
 if __name__ == "__main__":

@@ -8,11 +8,11 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterator
-from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
-from services.documents.inspection import isolation
+from services.documents.inspection import isolation, private_memory
 from services.documents.inspection.isolation import ForkServer, InspectionFailed
 from tests.support.bombs import jpeg_of_scans, jpeg_of_segments
 from tests.unit.documents.isolated import end_servers, verdict
@@ -89,31 +89,11 @@ def test_server_that_cannot_start_raises_immediately(monkeypatch: pytest.MonkeyP
         isolation.start_idle_server()
 
 
-@pytest.mark.parametrize(
-    ("attempt", "problem"),
-    [
-        ("open('/proc/self/environ')", "OSError"),
-        ("socket.create_connection(('127.0.0.1', 5432))", "OSError"),
-        ("os.write(file, b'x')", "OSError"),
-        ("bytearray(2**30)", "MemoryError"),
-    ],
-)
-def test_compromised_parser_is_confined(attempt: str, problem: str, tmp_path: Path) -> None:
-    program = f"""
-import os, signal, socket
-from services.documents.inspection.fork_server import confine
-file, reply = os.open({str(tmp_path / "file")!r}, os.O_CREAT | os.O_RDWR), os.dup(1)
-signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-confine()
-try:
-    {attempt}
-except Exception as refused:
-    os.write(reply, type(refused).__name__.encode())
-os._exit(0)
-"""
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, check=True)
-
-    assert done.stdout.decode() == problem
+def test_failure_to_protect_the_memory_is_raised(monkeypatch: pytest.MonkeyPatch) -> None:
+    refusing = Mock(prctl=Mock(return_value=-1))
+    monkeypatch.setattr(private_memory, "ctypes", Mock(CDLL=lambda _: refusing))
+    with pytest.raises(OSError, match="non-dumpable"):
+        private_memory.keep_memory_private()
 
 
 def test_parser_cannot_read_its_parents_memory() -> None:

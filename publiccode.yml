@@ -3,7 +3,7 @@ publiccodeYmlVersion: "0.4"
 name: Entreprenørportalen
 # Replace this with the repository's public URL.
 url: "https://code.example/entreprenorportalen.git"
-softwareVersion: 0.5.0
+softwareVersion: 0.6.0
 platforms: [web]
 categories: [case-management, workflow-management, government-websites]
 developmentStatus: beta

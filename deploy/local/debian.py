@@ -54,6 +54,8 @@ TO_RUN = (
     ),
     Package("clamav-daemon", CLAMD.exists),
     Package("libmagic1", lambda: ctypes.util.find_library("magic") is not None),
+    Package("libheif1", lambda: ctypes.util.find_library("heif") is not None),
+    Package("libseccomp2", lambda: ctypes.util.find_library("seccomp") is not None),
     Package("python3-venv", lambda: find_spec("ensurepip") is not None),
     Package("util-linux", lambda: shutil.which("setpriv") is not None),
 )

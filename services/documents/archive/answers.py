@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from typing import Literal
-from xml.etree.ElementTree import Element, ParseError, TreeBuilder, XMLParser
+from xml.etree.ElementTree import Element
 
 from pydantic import BaseModel
 
+from services.documents.archive import untrusted_xml
 from services.documents.archive.port import Reply
 from services.documents.contract.archive import HandoverCause
 
@@ -35,13 +36,6 @@ class Answer(BaseModel):
     case_year: int | None = None
     case_sequence: int | None = None
     entry_number: int | None = None
-
-
-class _WithoutDoctype(TreeBuilder):
-    """Rejects document type declarations, and with them all entity definitions."""
-
-    def doctype(self, *_declaration: str | None) -> None:
-        raise ParseError("document type declaration")
 
 
 def read_answer(reply: Reply) -> Answer | None:
@@ -81,15 +75,7 @@ def _read_receipt(root: Element | None) -> Answer:
 
 
 def _parse(xml: bytes | None) -> Element | None:
-    if not xml or len(xml) > MAX_BYTES:
-        return None
-    parser = XMLParser(target=_WithoutDoctype())  # noqa: S314  # the target rejects entities
-    try:
-        parser.feed(xml)
-        root: Element = parser.close()
-    except (ParseError, ValueError, LookupError):  # the last two: an unsupported encoding
-        return None
-    return root
+    return untrusted_xml.parse(xml) if xml and len(xml) <= MAX_BYTES else None
 
 
 def _error_text(error: Element | None) -> str:

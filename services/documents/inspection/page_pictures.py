@@ -13,11 +13,10 @@ from dataclasses import dataclass
 from math import sqrt
 from typing import BinaryIO, cast
 
-import pi_heif
 import pypdfium2
 from PIL import ExifTags, Image, ImageOps, ImageStat
 
-from services.documents.inspection import heif
+from services.documents.inspection import heif, libheif
 
 LONGEST_SIDE = {"small": 192, "page": 1600, "large": 4800}
 """The longest side of each preview size in pixels. `large` shows an A1 drawing at 145 dpi."""
@@ -42,7 +41,7 @@ class RenderedPage:
 
 def load() -> None:
     """Preload the image plugins and codecs that the sandboxed process could not load."""
-    pi_heif.options.THUMBNAILS, pi_heif.options.DECODE_THREADS = False, 1
+    libheif.library()
     Image.new("RGB", (1, 1)).save(io.BytesIO(), "WEBP")
     codecs.lookup("utf-16-le")
 
@@ -108,8 +107,6 @@ def _render_image(file: BinaryIO, format: str, number: int, longest: int) -> Ren
     opened.draft("RGB", (longest, longest))
     opened.load()  # loading rotates a TIFF and clears its orientation tag
     orientation = opened.getexif().get(ExifTags.Base.Orientation, 1)
-    if format == "heic" and not heif.has_rotation(file):
-        orientation = opened.info.get("original_orientation") or 1
     picture = _with_8_bits(opened)
     picture.thumbnail((longest, longest), reducing_gap=2.0)
     picture.getexif()[ExifTags.Base.Orientation] = orientation
@@ -137,9 +134,8 @@ def _with_8_bits(picture: Image.Image) -> Image.Image:
 
 def _open_image(file: BinaryIO, format: str, number: int) -> tuple[Image.Image, int]:
     """Open an image at the given page and return it with the page count. Raises IndexError."""
-    opened: Image.Image
-    if format == "heic":  # Pillow's plugin fails to scale a file that has several pictures
-        opened = pi_heif.open_heif(file).to_pillow()
+    if format == "heic":
+        opened = _open_heic(file)
     else:
         opened = Image.open(io.BytesIO(file.read()), formats=[_OPENED[format]])
     pages = getattr(opened, "n_frames", 1) if format == "tiff" else 1
@@ -148,6 +144,14 @@ def _open_image(file: BinaryIO, format: str, number: int) -> tuple[Image.Image, 
     if number > 1:
         opened.seek(number - 1)
     return opened, pages
+
+
+def _open_heic(file: BinaryIO) -> Image.Image:
+    """Decode the picture. It has EXIF data only if the orientation there is still to be applied."""
+    picture, exif = libheif.decode(heif.without_extra_references(file))
+    if exif and not heif.has_rotation(file):
+        picture.info["exif"] = exif
+    return picture
 
 
 def _on_white(picture: Image.Image) -> Image.Image:

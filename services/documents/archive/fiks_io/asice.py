@@ -10,11 +10,13 @@ import zlib
 from collections.abc import Mapping
 from pathlib import Path
 from typing import IO
+from xml.etree.ElementTree import Element
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from lxml import etree
 
 from services.chassis import clock
+from services.documents.archive import untrusted_xml
 from services.documents.archive.fiks_io import cms
 from services.documents.archive.fiks_io.cms import InvalidPayloadError
 from services.documents.archive.fiks_io.keys import Identity
@@ -119,12 +121,11 @@ def _content(container: ZipFile, entry: ZipInfo) -> bytes:
         return file.read(entry.file_size + 1)  # bounds the inflation if the stated size is false
 
 
-def _signed_references(meta: Mapping[str, bytes]) -> dict[str, etree._Element]:
+def _signed_references(meta: Mapping[str, bytes]) -> dict[str, Element]:
     manifest = meta.get(MANIFEST.lower(), b"")
-    try:
-        root = etree.fromstring(manifest, etree.XMLParser(resolve_entities=False, no_network=True))
-    except etree.XMLSyntaxError as error:
-        raise InvalidPayloadError("the container has no readable manifest") from error
+    root = untrusted_xml.parse(manifest)
+    if root is None:
+        raise InvalidPayloadError("the container has no readable manifest")
     reference = root.find("{*}SigReference")
     name = SIGNATURE if reference is None else reference.get("URI", SIGNATURE)
     if name.lower() not in meta:
@@ -133,7 +134,7 @@ def _signed_references(meta: Mapping[str, bytes]) -> dict[str, etree._Element]:
     return {each.get("URI", ""): each for each in root.iterfind("{*}DataObjectReference")}
 
 
-def _has_digest(content: bytes, reference: etree._Element) -> bool:
+def _has_digest(content: bytes, reference: Element) -> bool:
     method = reference.find("{*}DigestMethod")
     algorithm = "" if method is None else method.get("Algorithm", "").rpartition("#")[2]
     if algorithm not in DIGESTS:

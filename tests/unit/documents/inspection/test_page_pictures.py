@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 import os
+import struct
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
@@ -28,6 +29,8 @@ from tests.support.inputs import (
     png_sketch,
 )
 from tests.unit.documents.isolated import end_servers
+
+pytestmark = pytest.mark.slow
 
 FILES = int(os.environ.get("HOSTILE_PAGES", "50"))
 INPUTS = Path(inputs.__file__).parent
@@ -124,6 +127,25 @@ def test_every_thin_line_of_an_a0_scan_is_visible() -> None:
 def test_the_main_picture_of_a_spatial_photo_is_drawn() -> None:
     about, picture = drawn((INPUTS / "two_pictures.heic").read_bytes(), "heic")
     assert (about["pages"], max(picture.size), about["is_blank"]) == (1, 1600, False)
+
+
+@pytest.mark.parametrize("targets", [(1, 9), (9,)], ids=["both pictures", "only the HDR picture"])
+@pytest.mark.parametrize("kind", [b"cdsc", b"auxl", b"thmb"])
+def test_a_heic_with_the_references_of_ios_18_is_drawn(kind: bytes, targets: tuple[int]) -> None:
+    """Item 1 is the primary picture, item 2 another picture, and item 9 stands for the HDR one."""
+    content = (INPUTS / "two_pictures.heic").read_bytes()
+    reference = kind + struct.pack(f">{2 + len(targets)}H", 2, len(targets), *targets)
+    iref = b"iref" + bytes(4) + (4 + len(reference)).to_bytes(4) + reference
+    changed = with_box_in_meta(content, (4 + len(iref)).to_bytes(4) + iref)
+
+    assert answer(changed, "heic", 1, "small") == answer(content, "heic", 1, "small")
+
+
+def with_box_in_meta(heic: bytes, box: bytes) -> bytes:
+    """Move `meta` to the end and extend it, so that the offsets of the pictures stay valid."""
+    start = heic.index(b"meta") - 4
+    meta = heic[start + 4 : start + int.from_bytes(heic[start : start + 4])] + box
+    return heic.replace(b"meta", b"free", 1) + (4 + len(meta)).to_bytes(4) + meta
 
 
 @pytest.mark.parametrize("rotated_by", ["irot", "exif"])

@@ -52,7 +52,6 @@ def engine(without=()):
     with folder() as place, compose_engine(place) as environment:
         own = {"ulimits": {"nproc": 4000, "nofile": {"soft": 16384, "hard": 16384}}}
         limits = {name: own for name in compose_services() if name not in without}
-        limits["backup"] = own | {"pull_policy": "never"}  # 0.4 builds it at every run
         (place / "limits.json").write_text(json.dumps({"services": limits}))
         environment |= {
             "SITE": f"{place}/site",
@@ -186,14 +185,9 @@ def test_a_site_of_the_last_release_upgrades():
                 number = compose_site.run_main_job(environment, inbox, site("up").split()[-1])
             upgraded = site("upgrade")
             assert "Saved" in upgraded
-            assert "When upgrading to 0.5" in upgraded
-            ask = (
-                "exec",
-                "cases",
-                "python",
-                "-c",
-                "import services.cases.meters.rules; print(1)",
-            )
+            assert "When upgrading to 0.6" in upgraded
+            new_code = "import services.chassis.confinement; print(1)"
+            ask = ("exec", "cases", "python", "-c", new_code)
             assert compose(environment, *ask).stdout
             assert "decided_alone" in site("compose", "run", "--rm", "follow", number)
             assert {"grafana", "lifeline", "s3"} <= {*site("compose", "ps", "--services").split()}

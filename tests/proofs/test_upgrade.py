@@ -66,10 +66,11 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             assert data.letter(clients["firm"], later, "deficiency").startswith(b"%PDF-")
             assert_journals_are_complete(clients["caseworker"], before.stored)
             assert_work_continues(clients, before.stored)
-            if before.stored.staff_cases:
+            if before.stored.format == 4:
                 upgrade_modules.assert_owners_and_orders_are_converted(clients, before.stored)
                 upgrade_modules.assert_paper_cases_are_repaired(clients, before.stored)
-                upgrade_modules.assert_meters_are_converted(clients)
+            if before.stored.staff_cases:
+                upgrade_modules.assert_meters_are_whole(clients)
         testbed.stop()
 
         if has_backups:
@@ -81,7 +82,7 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
 def write_and_read(clients: data.Users, release: str) -> Before:
     """Create test data in the old release; record its API responses, audit log and cookies."""
     stored = data.write(clients, release)
-    if "route POST /api/v1/operator/registered-cases" in recorded(release):
+    if stored.format >= 4:
         upgrade_modules.write(clients, stored)
     responses = read_back(clients, stored)
     audit_log = data.audit_log(clients["administrator"])

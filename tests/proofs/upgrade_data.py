@@ -19,6 +19,7 @@ from tests.journeys.test_main_job_api import accepted, approve, read, register, 
 from tests.journeys.test_parties_api import BOTH_SAID
 from tests.journeys.visitor import Visitor
 from tests.releases.snapshot import recorded
+from tests.releases.source import RELEASES
 from tests.storage.documents.letters.test_letters import words_of
 from tests.support.surveys import EAST, NORTH, kof
 from tests.support.waiting import until
@@ -51,6 +52,7 @@ Cookies = dict[str, dict[str, str]]
 class Stored:
     """The identifiers of the test data created in the old release."""
 
+    format: int
     cases: dict[str, str] = field(default_factory=dict)
     """Case ids by scenario name, such as `draft` or `decided`."""
     converted: dict[str, str] = field(default_factory=dict)
@@ -83,7 +85,7 @@ def users(system: Description, cookies: Cookies | None = None) -> Iterator[Users
 def write(clients: Users, release: str) -> Stored:
     """Store cases in several states, including values that later releases refuse or migrate."""
     firm, caseworker = clients["firm"], clients["caseworker"]
-    stored, offers = Stored(), recorded(release)
+    stored, offers = Stored(RELEASES.index(release) + 1), recorded(release)
     key = {"name": "Fagsystem", "scopes": ["cases:read"]}
     stored.api_key = firm.post("/firm/api-keys", key)["secret"]
     address = INVALID_ADDRESS if release in LENIENT_RELEASES else "per@firma.example"
@@ -189,14 +191,15 @@ def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
                 found[f"{role} {name}{part}"] = client.get(f"/cases/{case_id}{part}")
             if listed := found.get(f"{role} {name}/documents"):  # the upgrade adds entries
                 listed["items"] = {each["document_id"]: each for each in listed["items"]}
+    if stored.format != 4:
+        return found
     for name in stored.staff_cases:  # two wrong results of 0.4 are corrected
         for each in found[f"caseworker {name}/documents"]["items"].values():
             del each["opening"]  # "not opened by the firm"
             if each["record"] == "application":
                 del each["sent_at"]  # the day of receipt as the journal date
-    if "repair" in stored.staff_cases:  # converted; see `upgrade_modules`
-        for name in ("type", "type_version", "decision"):
-            del found["caseworker repair"][name]
+    for name in ("type", "type_version", "decision"):  # converted; see `upgrade_modules`
+        del found["caseworker repair"][name]
     return found
 
 

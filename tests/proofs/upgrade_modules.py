@@ -1,4 +1,4 @@
-"""Upgrade test data of the modules that came with format 4: owners, paper, repairs and meters."""
+"""Upgrade test data of the modules since format 4: owners, paper, repairs and meters."""
 
 from __future__ import annotations
 
@@ -35,9 +35,28 @@ def write(clients: data.Users, stored: data.Stored) -> None:
     _staff_cases(clients, stored)
     _fulfilled_order(clients, stored)
     _meter_swap(clients, stored)
+    if stored.format >= 5:
+        _format_5(clients, stored)
     for case_id in stored.staff_cases.values():
         until(partial(_is_journalled, clients["caseworker"], case_id), what="the running numbers")
     stored.settings += ["/operator/rules", "/operator/meter-exports"]
+
+
+def _format_5(clients: data.Users, stored: data.Stored) -> None:
+    """Store a letterhead, a posted letter, a corrected registration and a corrected meter."""
+    caseworker, administrator = clients["caseworker"], clients["administrator"]
+    letterhead = {"postal_address": "Vannveien 1", "phone": "55500000", "email": "va@vann.example"}
+    administrator.request_json("PATCH", "/operator/utility", json={"letterhead": letterhead})
+    posted = caseworker.get("/operator/letters-to-post")["items"][0]["document"]["document_id"]
+    caseworker.post("/operator/letters-to-post/posting", {"document_ids": [posted]})
+    correction = {"postal_address": "Postboks 8, 5001 Fjordby", "reason": "Feil postboks"}
+    paper = stored.staff_cases["paper"]
+    caseworker.post(f"/operator/registered-cases/{paper}/corrections", correction)
+    administrator.post("/operator/meters", {"number": "A2", "address": NEIGHBOUR["address"]})
+    stored.settings += ["/operator/utility", "/operator/meters/A2", "/operator/meter-jobs"]
+    stored.staff_cases |= {
+        name: stored.converted[name] for name in ("confirmed", "erased", "order")
+    }
 
 
 def _is_journalled(caseworker: Visitor, case_id: str) -> bool:
@@ -58,7 +77,7 @@ def _objection(clients: data.Users, stored: data.Stored) -> None:
 
 
 def _answers(clients: data.Users, stored: data.Stored) -> None:
-    """Store a confirmation, and an objection that a corrected name then erases."""
+    """Store a confirmation, and an objection that a corrected name then erases in 0.4."""
     firm, caseworker = clients["firm"], clients["caseworker"]
     phones = Phones(firm.testbed.sandbox_url)
     for name, go in (("confirmed", "confirm"), ("erased", "object")):
@@ -71,7 +90,8 @@ def _answers(clients: data.Users, stored: data.Stored) -> None:
     item = {"code": "correct_field", "text": "Rett navnet", "target": "owner_name"}
     asked = caseworker.act(case_id, "request_information", missing=[item])["deficiencies"][-1]
     answer = {"item_id": asked["items"][0]["item_id"], "text": "Rettet", "value": "Pia Bjørnaas"}
-    assert firm.act(case_id, "supplement", answers=[answer])["owner"]["state"] == "waiting"
+    owner = firm.act(case_id, "supplement", answers=[answer])["owner"]
+    assert (owner["state"] == "waiting") == (stored.format == 4)
 
 
 def _fulfilled_order(clients: data.Users, stored: data.Stored) -> None:
@@ -162,8 +182,8 @@ def _meter_swap(clients: data.Users, stored: data.Stored) -> None:
     clients["caseworker"].act(unnumbered, "close", sure=True)
 
 
-def assert_meters_are_converted(clients: data.Users) -> None:
-    """Assert that 0.4's register is whole, and that undoing its swap restores the old meter."""
+def assert_meters_are_whole(clients: data.Users) -> None:
+    """Assert that the register is whole, and that undoing its swap restores the old meter."""
     office = clients["administrator"]
 
     def in_use() -> dict[str, Any]:

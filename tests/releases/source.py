@@ -9,7 +9,7 @@ import venv
 from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[2]
-RELEASES = ("94db7612", "dbf6a527", "96500ebe", "ef74fef5")
+RELEASES = ("94db7612", "dbf6a527", "96500ebe", "ef74fef5", "5193d106")
 """One commit per data format, oldest first."""
 PYTHON_PACKAGES_ONLY = """
 

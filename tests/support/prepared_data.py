@@ -58,7 +58,8 @@ END $$
 LOCK = _FOR_EACH_TABLE.format("LOCK %I IN EXCLUSIVE MODE")
 SAVE = _FOR_EACH_TABLE.format("CREATE TABLE prepared.%1$I AS SELECT %2$s FROM %1$I")
 RESTORE = _FOR_EACH_TABLE.format(
-    "DELETE FROM %1$I; INSERT INTO %1$I (%2$s) OVERRIDING SYSTEM VALUE TABLE prepared.%1$I"
+    "DELETE FROM %1$I; INSERT INTO %1$I (%2$s) OVERRIDING SYSTEM VALUE"
+    " SELECT %2$s FROM prepared.%1$I"
 )
 OPTIONS = "-c lock_timeout=100ms -c session_replication_role=replica -c synchronous_commit=off"
 """The replica role turns off foreign keys and the triggers that protect the audit log."""

@@ -32,7 +32,8 @@ def canvas(page: Page) -> Locator:
 def pixels(page: Page, colour: tuple[int, int, int]) -> int:
     """Count the pixels of a colour in the first map."""
     picture = Image.open(io.BytesIO(canvas(page).first.screenshot())).convert("RGB")
-    return {of: count for count, of in picture.getcolors(1 << 24) or ()}.get(colour, 0)
+    counts = picture.getcolors(picture.width * picture.height)
+    return {of: count for count, of in counts}.get(colour, 0)
 
 
 def has_mark(page: Page) -> bool:

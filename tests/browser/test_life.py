@@ -1,4 +1,4 @@
-"""Deficiency letters, versions, appeals and the overdue list in the browser."""
+"""Deficiency letters, versions and appeals in the browser."""
 
 from __future__ import annotations
 
@@ -176,18 +176,3 @@ def decide(new_client: NewWindow, caseworker: Window, case_id: str) -> None:
     expect(approver.page.locator("#status")).to_contain_text("Navnet på normen")
     letters = approver.page.locator("#dokumenter")
     expect(letters).to_contain_text("Vedtak: avslag (rettet)")
-
-
-def test_the_overdue_list_and_the_counts_can_be_read(new_client: NewWindow) -> None:
-    leader = new_client("operator")
-    leader.log_in(*STAFF["approver"])
-    for menu, path, heading in (
-        ("Arbeidslister", "/ubesvarte", "Ubesvarte mangelbrev"),
-        ("Verktøy", "/statistikk", "Statistikk over mangler"),
-    ):
-        leader.open("/")
-        leader.press(menu)
-        leader.page.click(f'a[href="{path}"]')
-        expect(leader.page.locator("h1")).to_have_text(heading)
-    leader.open("/statistikk?since=2026-02-31&until=x")
-    expect(leader.page.get_by_role("alert")).to_be_visible()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
@@ -127,3 +128,13 @@ def test_sorting_preview_and_bulk_actions_work_without_scripts(
     page.wait_for_url("**merk=alle")
     window.press("Ta sakene")
     expect(page.locator("#resultat")).to_have_text("Du har tatt 2 saker.")
+
+
+def test_staff_header_is_one_slim_line_with_counts(new_client: NewWindow) -> None:
+    window = new_client("operator", viewport={"width": 1280, "height": 900})
+    window.log_in(*STAFF["administrator"])
+    page = window.page
+    expect(page.locator("[data-menu-count=incidents]")).to_have_text(re.compile(r"\d\+? venter"))
+    heights = "all => all.reduce((sum, each) => sum + each.offsetHeight, 0)"
+    assert page.locator("header.top").evaluate_all(heights) <= 48
+    assert page.locator("header.top, .watch").evaluate_all(heights) <= 90

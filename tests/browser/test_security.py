@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl
@@ -17,9 +16,7 @@ from services.chassis import clock
 from tests.browser.conftest import PASSWORD, NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.accounts import Account, new_account
-from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
-from tests.journeys.visitor import Visitor
 
 SECURITY = "/min-side/sikkerhet"
 AXE = Path(__file__).parents[2] / "node_modules/axe-core/axe.min.js"
@@ -194,84 +191,6 @@ def test_a_forgotten_password_without_scripts(
         page.fill("[name=code]", code())
     page.click("main form.code [type=submit]")
     page.wait_for_url("**/saker")
-
-
-def test_user_without_a_mobile_enrols_one_through_a_mailed_link(
-    testbed: Description, new_client: NewWindow, nora: Account, phones: Phones
-) -> None:
-    """The firm's administrator has removed the lost phone, and the page explains this."""
-    with Visitor(testbed) as admin:
-        admin.log_in(*FIRM_ADMIN)
-        [row] = admin.get("/firm/users", params={"q": nora.email})["items"]
-        checked = {"checked": "Møtte opp på kontoret og ble gjenkjent"}
-        admin.post(f"/firm/users/{row['person_id']}/lost-phone", checked)
-    window = new_client(java_script_enabled=False)
-    page = window.page
-    seen = phones.ids(nora.email)
-    window.open("/logg-inn")
-    page.fill("[name=email]", nora.email)
-    page.fill("[name=password]", PASSWORD)
-    page.click("main form:has([name=password]) [type=submit]")
-    page.wait_for_url("**/logg-inn/mobil")
-    expect(page.locator("main")).to_contain_text("Hvorfor gjør vi dette?")
-    page.goto(phones.link_to(nora.email, seen))
-    other = nora.another_mobile()
-    page.fill("[name=mobile]", other)
-    with phones.code_to(other) as code:
-        window.press("Send kode")
-        page.fill("[name=code]", code())
-    page.click("main form.code [type=submit]")
-    page.wait_for_url("**/saker")
-
-
-def test_a_new_number_and_password_without_scripts(
-    new_client: NewWindow, nora: Account, phones: Phones
-) -> None:
-    window = new_client(java_script_enabled=False)
-    page = window.page
-    window.log_in(nora.email, nora.mobile, at=f"{SECURITY}/mobil")
-    other = nora.another_mobile()
-    page.fill("[name=mobile]", "12")
-    window.press("Send kode")
-    expect(page.locator(".summary")).to_be_visible()
-    with phones.code_to(other) as code:
-        page.fill("[name=mobile]", other)
-        window.press("Send kode")
-        page.fill("[name=code]", code())
-    seen = phones.ids(nora.mobile)
-    window.press("Bytt nummer")
-    page.wait_for_url("**gjort=mobil")
-    expect(page.locator("main")).to_contain_text("Mobilnummeret ditt er nytt")
-    phones.next_to(nora.mobile, seen - {""}, holding="Mobilnummeret")
-    window.open(f"{SECURITY}/app")
-    expect(page.locator("h1")).to_contain_text("Dette må vente et døgn")
-
-    window.open(f"{SECURITY}/passord")
-    page.fill("[name=current]", "ikke-passordet")
-    page.fill("[name=password]", NEW_PASSWORD)
-    window.press("Bytt passord")
-    expect(page.locator(".summary")).to_contain_text("nåværende passordet er feil")
-    page.fill("[name=current]", PASSWORD)
-    page.fill("[name=password]", NEW_PASSWORD)
-    window.press("Bytt passord")
-    page.wait_for_url("**gjort=passord")
-
-
-def test_stale_login_goes_through_step_up_and_returns(
-    new_client: NewWindow, nora: Account, phones: Phones
-) -> None:
-    window = new_client(java_script_enabled=False)
-    page = window.page
-    window.log_in(nora.email, nora.mobile, at=f"{SECURITY}/bekreft?til={SECURITY}/koder")
-    with phones.code_to(nora.mobile) as code:
-        window.press("Send kode")
-        page.fill("[name=code]", code())
-    window.press("Bekreft")
-    page.wait_for_url(f"**{SECURITY}/koder")
-    window.open(SECURITY)
-    expect(page.locator("main")).to_contain_text("Bekreftet på nytt")
-    window.press("Logg ut overalt")
-    page.wait_for_url(re.compile("/logg-inn"))
 
 
 def test_pages_fit_and_pass_axe_in_three_languages_on_a_narrow_screen(

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, expect
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow
 from tests.browser.maps import look
-from tests.browser.test_parties import approved_rival
+from tests.journeys.accounts import approved_rival
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones

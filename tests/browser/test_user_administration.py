@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import PASSWORD, NewWindow, Window
 from tests.browser.test_people import ensure_whole
-from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.support import seeded
 from tests.support.waiting import until
@@ -91,55 +91,3 @@ def test_utility_sees_users_staff_and_audit_log_and_previews_an_import(
     staff.press("Prøv uten å lagre")
     expect(staff.page.locator("tbody")).to_contain_text("Skriv et gyldig organisasjonsnummer")
     assert staff.page.locator("button[value=run]").count() == 0
-
-
-def test_erasure_is_guarded_against_mistakes(new_client: NewWindow) -> None:
-    person = new_client()
-    person.log_in(*FIRM_ADMIN, at="/min-side/personvern")
-    with person.page.expect_download() as download:
-        person.page.click("a[href='/min-side/mine-data.json']")
-    assert download.value.suggested_filename == "mine-data.json"
-    person.press("Slett brukeren min")
-    expect(person.page.locator("#f-sure-wrong")).to_be_visible()
-    person.page.check("[name=sure]")
-    person.press("Slett brukeren min")
-    expect(person.page.locator(".summary")).to_contain_text("siste administratoren")
-
-
-def test_user_in_two_firms_switches_firm_without_scripts(
-    new_client: NewWindow, phones: Phones
-) -> None:
-    email, mobile = made_up()
-    admin, other = new_client(), new_client()
-    admin.log_in(*FIRM_ADMIN)
-    other.log_in(*OTHER_FIRM)
-    both = new_client(java_script_enabled=False)
-    for inviter in (admin, other):
-        inviter.open("/brukere")
-        inviter.press("Inviter en bruker")
-        inviter.page.fill("[name=email]", email)
-        inviter.page.check("[name=roles][value=reader]")
-        seen = phones.ids(email)
-        inviter.press("Send invitasjonen")
-        both.page.goto(phones.link_to(email, seen))
-        if inviter is admin:
-            both.page.fill("[name=name]", "Begge To")
-            both.page.fill("[name=mobile]", mobile)
-            both.page.fill("[name=password]", PASSWORD)
-            with phones.code_to(mobile) as code:
-                both.press("Gå videre")
-            both.page.fill("[name=code]", code())
-            both.press("Bekreft og bli bruker")
-            both.log_in(email, mobile)
-        else:
-            both.press("Ta imot invitasjonen")
-    second = new_client(java_script_enabled=False)
-    second.log_in_anew(email, mobile)
-    expect(second.page.locator("#velg-foretak")).to_be_visible()
-    firms = second.page.locator("section:has(#velg-foretak) button")
-    name = firms.first.inner_text().partition(",")[0]
-    firms.first.click()
-    expect(second.page.locator("a.person")).to_contain_text(name)
-    second.page.click("details.switch summary")
-    second.page.locator("details.switch button").last.click()
-    expect(second.page.locator("a.person")).not_to_contain_text(name)

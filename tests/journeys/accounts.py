@@ -9,6 +9,7 @@ from deploy.local.description import Description
 from gateway.settings import Portal
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
+from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import PASSWORD, Visitor
 
 
@@ -52,3 +53,13 @@ def join(
         with Phones(testbed.sandbox_url).code_to(mobile) as code:
             visitor.post(address, {"name": name, "mobile": mobile, "password": PASSWORD})
         visitor.post(address, {"code": code()})
+
+
+def approved_rival(testbed: Description, phones: Phones) -> NewFirm:
+    """Register and approve another plumbing firm."""
+    firm = NewFirm.made_up()
+    with Visitor(testbed) as outsider, Visitor(testbed, "operator") as registrar:
+        register(outsider, firm, phones)
+        registrar.log_in(*STAFF["registrar"])
+        approve(registrar, firm)
+    return firm

@@ -44,8 +44,6 @@ class Visitor:
     """Replaces the direct connection to the gateway."""
     url: str = ""
     """The portal's address, if it is not that of the demo's first utility."""
-    phones: Phones | None = None
-    """Replaces the sandbox as the source of one-time codes."""
 
     def __post_init__(self) -> None:
         usual = self.testbed.base_url if self.portal == "contractor" else self.testbed.operator_url
@@ -54,9 +52,12 @@ class Visitor:
         self._http = httpx.Client(
             base_url=f"http://127.0.0.1:{self.testbed.port}",
             timeout=30,
-            transport=self.transport
-            or httpx.HTTPTransport(NO_CERTIFICATES, local_address=self.address),
+            transport=self.transport or self.connect(),
         )
+
+    def connect(self) -> httpx.BaseTransport:
+        """Return the connection to the gateway. The in-process portal replaces this method."""
+        return httpx.HTTPTransport(NO_CERTIFICATES, local_address=self.address)
 
     def __enter__(self) -> Self:
         return self
@@ -86,6 +87,15 @@ class Visitor:
         answer = self._http.get(path, headers=self.headers())
         assert answer.status_code == 200, f"{path}: {answer.status_code}"
         return answer.text
+
+    def navigate(self, method: str, target: str, **options: Any) -> httpx.Response:
+        """Send a request as a link or a form does, without the headers that a script adds."""
+        headers = self.headers() | {"Accept": "text/html", "Origin": self._url}
+        del headers["Idempotency-Key"], headers["X-CSRF-Token"]
+        answer = self._http.request(method, target, headers=headers, **options)
+        for line in answer.headers.get_list("set-cookie"):
+            self._keep(line)
+        return answer
 
     def post(self, path: str, body: Any = None, **options: Any) -> Any:
         """POST the body and return the JSON response; fail on an error status."""
@@ -119,8 +129,7 @@ class Visitor:
 
     def log_in_anew(self, email: str, mobile: str, password: str = PASSWORD) -> Any:
         """Start a new session with the password and the SMS code."""
-        phones = self.phones or Phones(self.testbed.sandbox_url)
-        with phones.code_to(mobile) as code:
+        with Phones(self.testbed.sandbox_url).code_to(mobile) as code:
             step = self.post("/sessions", {"email": email, "password": password})
             assert step["next"] == "factor"
         opened = self.post("/sessions/current/factor", {"method": "sms", "code": code()})

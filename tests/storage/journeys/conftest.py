@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+import itertools
 
 import httpx
 import pytest
@@ -13,12 +12,16 @@ from deploy.local.demo.world import read_world
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.write_letters import typeset_next_receipt, write_next_letter
 from services.identity.people.actors import signer
+from services.notify.delivery import lanes
+from services.notify.delivery.rules.outcome import Accepted
 from tests.journeys import sessions
-from tests.journeys.conftest import firm_admin, other_firm, staff
+from tests.journeys.conftest import STAFF, firm_admin, new_client, other_firm, phones, staff
+from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
-from tests.storage.lives.portal import Portal, running_portal
+from tests.storage.journeys.tab import Tab
+from tests.storage.lives.portal import running_portal
 
-__all__ = ["firm_admin", "other_firm", "staff"]
+__all__ = ["firm_admin", "new_client", "other_firm", "phones", "staff"]
 
 
 class Direct(httpx.BaseTransport):
@@ -45,17 +48,27 @@ class Direct(httpx.BaseTransport):
             self._portal.sweep("register_entries")
 
 
-@dataclass
-class Codes:
-    """Reads one-time codes from identity's events, since nothing is sent."""
+class Outbox:
+    """Takes the place of the mail server and the SMS provider, and lists what notify sends."""
 
-    portal: Portal
+    def __init__(self, portal):
+        self._portal, self._sent, self._ids = portal, [], map(str, itertools.count())
 
-    @contextmanager
-    def code_to(self, _mobile):
-        issued = []
-        yield lambda: issued[0] if issued else self.portal.last_code()
-        issued.append(self.portal.last_code())
+    def messages(self, to):
+        """Send what is due, and return the recipient's messages as the sandbox does."""
+        for lane in (lanes.deliver_codes, lanes.deliver_ordinary, lanes.deliver_bulk):
+            self._portal.work(lane, "notify")
+        return [each for each in reversed(self._sent) if each["to"] == to]
+
+    def text(self, to, body, *_, subject="", **__):
+        self._sent.append({"id": next(self._ids), "to": to, "subject": subject, "body": body})
+        return Accepted(self._sent[-1]["id"])
+
+    def send(self, to, mail, **_):
+        return self.text(to, mail.text, subject=mail.subject)
+
+    def close_idle(self):
+        pass
 
 
 @pytest.fixture(scope="package")
@@ -74,17 +87,26 @@ def local_portal(small_demo):
     sessions.clear()
 
 
-@pytest.fixture
-def phones(local_portal):
-    return Codes(local_portal)
+@pytest.fixture(scope="module")
+def testbed(database_server, local_portal):
+    """Connect every `Visitor` and `Phones` to the in-process portal."""
+    outbox = Outbox(local_portal)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Visitor, "connect", lambda _: Direct(local_portal))
+        patch.setattr(Phones, "messages", outbox.messages)
+        patch.setattr(lanes, "mail_client", lambda: outbox)
+        patch.setattr(lanes, "telephone", lambda: outbox)
+        yield database_server
 
 
 @pytest.fixture
-def new_client(database_server, local_portal, phones):
-    with ExitStack() as stack:
+def new_tab(new_client):
+    """Return a factory: `new_tab(user, path)`, for a staff role, a firm's account or None."""
 
-        def create_client(portal="contractor", language="nb"):
-            given = {"transport": Direct(local_portal), "phones": phones}
-            return stack.enter_context(Visitor(database_server, portal, language, **given))
+    def create_tab(user, path, portal=None):
+        visitor = new_client(portal or ("operator" if user in STAFF else "contractor"))
+        if user:
+            visitor.log_in(*STAFF.get(user, user))
+        return Tab(visitor).open(path)
 
-        yield create_client
+    return create_tab

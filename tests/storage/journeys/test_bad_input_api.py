@@ -20,8 +20,6 @@ from tests.support.infected import INFECTED
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 PRIVATE_PERSON = "12057900499"
 """An invalid, fictional number with eleven digits, like a national identity number."""
 

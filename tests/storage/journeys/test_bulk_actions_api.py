@@ -4,13 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
-
 from tests.journeys.cases import sent_in
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
-
-pytestmark = pytest.mark.slow
 
 PROPOSAL = {"outcome": "approved", "text": "Vurdert etter forskriften."}
 

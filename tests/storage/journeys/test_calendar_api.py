@@ -5,15 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.conftest import NewClient
 from tests.journeys.test_work_api import ordered
 from tests.journeys.visitor import Visitor
 from tests.support.ical import read_calendar
-
-pytestmark = pytest.mark.slow
 
 Staff = Callable[[str], Visitor]
 

@@ -5,13 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from tests.journeys.conftest import NewClient
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
-
-pytestmark = pytest.mark.slow
 
 
 def _code() -> str:

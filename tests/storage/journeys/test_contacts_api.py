@@ -4,14 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
-
 from tests.journeys.conftest import NewClient
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 Staff = Callable[[str], Visitor]
 

@@ -11,8 +11,6 @@ from tests.journeys.test_main_job_api import attach_and_submit, draft, the_lette
 from tests.journeys.visitor import API, Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 Staff = Callable[[str], Visitor]
 
 

@@ -6,14 +6,10 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-import pytest
-
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 Staff = Callable[[str], Visitor]
 PDF = "situasjonsplan.pdf"

@@ -6,13 +6,9 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
-import pytest
-
 from services.chassis import clock
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.slow
 
 Staff = Callable[[str], Visitor]
 PDF = "situasjonsplan.pdf"

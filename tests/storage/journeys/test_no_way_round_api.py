@@ -11,8 +11,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewClient
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.proofs.authorization.rules import rules
 
-pytestmark = pytest.mark.slow
-
 SOMETHING = "none"
 
 

@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
-
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
-
-pytestmark = pytest.mark.slow
 
 Staff = Callable[[str], Visitor]
 

@@ -10,7 +10,6 @@ from tests.journeys.cases import decided, sent_in
 from tests.journeys.test_work_api import ordered
 from tests.storage.cases.statements import observed
 
-pytestmark = pytest.mark.slow
 MAX_OPERATIONS = 4
 
 

@@ -13,8 +13,6 @@ from tests.journeys.visitor import Visitor
 from tests.support.surveys import EAST, NORTH, PLACE, kof, sosi
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 
 def checked(visitor: Visitor, filename: str, content: str, **form: str) -> Any:
     """Validate a survey file and return the result."""

@@ -5,15 +5,12 @@ from __future__ import annotations
 import io
 from collections.abc import Callable
 
-import pytest
 from pypdf import PdfReader
 
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 from tests.support.wording import reworded_decision
-
-pytestmark = pytest.mark.slow
 
 
 def test_a_firm_gets_a_decision_with_reworded_text(

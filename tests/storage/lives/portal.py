@@ -229,12 +229,12 @@ class Portal:
             self.deliver(service)
         return count
 
-    def work(self, step):
-        """Run a worker of the inspector until it is idle."""
-        self.current = "documents"
+    def work(self, step, service="documents"):
+        """Run a worker of the service, by default the inspector's, until it is idle."""
+        self.current = service
         while step():
-            self.deliver("documents")
-            self.current = "documents"
+            self.deliver(service)
+            self.current = service
 
     def deliver(self, source):
         """Handle the service's waiting events, and those that they cause."""

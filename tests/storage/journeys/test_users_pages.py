@@ -1,0 +1,45 @@
+"""A user's own data, and membership of two firms."""
+
+from __future__ import annotations
+
+from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM
+from tests.journeys.visitor import PASSWORD
+
+EMAIL, MOBILE = "begge@nytt.example", "+4741000002"
+
+
+def test_erasure_is_guarded_against_mistakes(new_tab):
+    person = new_tab(FIRM_ADMIN, "/min-side/personvern")
+    person.follow(within="a[href='/min-side/mine-data.json']")
+    assert 'attachment; filename="mine-data.json"' in person.response.headers["content-disposition"]
+    assert person.open("/min-side/personvern").press("Slett brukeren min").all("#f-sure-wrong")
+    person.check("sure")
+    assert "siste administratoren" in person.press("Slett brukeren min").text(".summary")
+
+
+def test_user_in_two_firms_switches_firm(new_tab, phones):
+    def invitation_from(account):
+        inviter, seen = new_tab(account, "/brukere"), phones.ids(EMAIL)
+        inviter.fill("email", EMAIL)
+        inviter.check("roles=reader")
+        inviter.press("Send invitasjonen")
+        return phones.link_to(EMAIL, seen)
+
+    both = new_tab(None, invitation_from(FIRM_ADMIN))
+    for name, value in {"name": "Begge To", "mobile": MOBILE, "password": PASSWORD}.items():
+        both.fill(name, value)
+    with phones.code_to(MOBILE) as code:
+        both.press("Gå videre").fill("code", code())
+    both.press("Bekreft og bli bruker")
+    both.open(invitation_from(OTHER_FIRM)).press("Ta imot invitasjonen")
+
+    again = new_tab(None, "/logg-inn")
+    again.fill("email", EMAIL)
+    again.fill("password", PASSWORD)
+    with phones.code_to(MOBILE) as code:
+        again.press(within="form:has([name=password])").fill("code", code())
+    again.press(within="form:has([name=code])")
+    choice = "section:has(#velg-foretak)"
+    first, second = (text.partition(",")[0] for text in again.texts(f"{choice} button"))
+    assert first in again.press(first, choice).text("a.person")
+    assert first not in again.press(second, "details.switch").text("a.person")

@@ -35,7 +35,7 @@ backup:  ## back up the running portal to the folder BACKUPS
 restore:  ## restore the newest backup while the portal is stopped; ARGS=2026-12-23T010000 for an older one
 	@$(LOCAL) restore $(ARGS)
 
-test:  ## unit and storage tests, and the main job over the API; ARGS="tests/browser -k x" runs any test
+test:  ## the quick unit and storage tests, and the main job over the API; ARGS="tests/browser -k x" runs any test
 	@$(LOCAL) test $(ARGS)
 
 test-system:  ## a whole portal over the API and in a browser; installs Chromium, GDAL, LibreOffice and fonts

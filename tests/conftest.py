@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import importlib
 import os
 import sys
@@ -136,9 +137,15 @@ def pytest_sessionfinish() -> None:
         isolation.idle.get().close()
 
 
-def pytest_collection_finish() -> None:
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
     """Exclude the loaded modules and collected tests from garbage collection."""
-    garbage.freeze_what_is_loaded()
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        garbage.freeze_what_is_loaded()
+        gc.enable()
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker

@@ -106,7 +106,8 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
 
 def compose_services() -> dict[str, Any]:
     """Return the services of compose.yaml by name."""
-    return dict(yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())["services"])
+    source = (ROOT / "deploy" / "compose.yaml").read_text()
+    return dict(yaml.load(source, Loader=yaml.CSafeLoader)["services"])
 
 
 def mounted_paths(service: Mapping[str, Any], site: Path) -> list[Path]:

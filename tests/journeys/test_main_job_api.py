@@ -7,8 +7,6 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-import pytest
-
 from services.chassis import clock
 from tests.journeys.conftest import NewClient, NewFirm
 from tests.journeys.forms import plumbing_notice
@@ -17,8 +15,6 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.own_portal  # so that no portal runs during the rest of `make test`
 
 Staff = Callable[[str], Visitor]
 

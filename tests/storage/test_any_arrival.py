@@ -31,6 +31,8 @@ from tests.storage.conftest import Databases, clear_settings
 from tests.storage.event_samples import UTILITY, envelope, sample
 from tests.support.databases import metadata_of
 
+pytestmark = pytest.mark.slow
+
 ARRIVALS = int(os.environ.get("ARRIVALS", "1"))
 MAX_ROUNDS = 12
 RANDOM = re.compile(r"\b[0-9a-f]{32}\b")

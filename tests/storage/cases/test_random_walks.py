@@ -74,6 +74,8 @@ from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, BOTH, CASEWORKER, FIRM, READER, SYSTEM
 from tests.support.sampling import sample
 
+pytestmark = pytest.mark.slow
+
 PEOPLE = (FIRM, READER, CASEWORKER, APPROVER, BOTH)
 STEPS = 40
 ENDS_AN_APPEAL = {"reject_appeal", "send_on_appeal", "overturn_decision", "uphold_decision"}

@@ -102,7 +102,6 @@ class House:
         self.life.others.call(SetModules(off=["meters"] if self.is_off else []))
 
 
-@pytest.mark.slow
 @settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck))
 @given(steps=st.lists(st.sampled_from(STEPS), max_size=12), rest=st.permutations(STEPS))
 def test_the_register_depends_on_what_is_accepted_and_not_on_the_order(life, steps, rest):

@@ -116,7 +116,6 @@ def crawl(town, who):
             yield path, " ".join(unescape(MARKUP.sub(" ", page.text)).split())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "off", [MODULES, *((each,) for each in MODULES), ("sms", "duty_centre")], ids="+".join
 )

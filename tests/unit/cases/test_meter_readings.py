@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from datetime import date
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from services.cases.meters.rules import Fact, Place, derive, why_ignored
+
+pytestmark = pytest.mark.slow
 
 TODAY = date(2026, 12, 31)
 HOME, ELSEWHERE = (Place("", "", 0, 0, address) for address in ("Lia 1", "Lia 3"))

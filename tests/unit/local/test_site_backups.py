@@ -23,7 +23,10 @@ from tests.support.ports import free_port
 from tests.unit.local.test_site_command import FLAGS, calls, init, machine
 
 __all__ = ["machine"]
-pytestmark = pytest.mark.skipif(not shutil.which("rsync"), reason="`make test-deps` installs rsync")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not shutil.which("rsync"), reason="`make test-deps` installs rsync"),
+]
 RUNNING = "proxy postgres rabbitmq clamav freshclam gateway identity cases documents notify"
 
 

@@ -18,7 +18,7 @@ from tests.storage.cases.parties.test_transfers import transfer
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
 
 __all__ = ["garden"]
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.slow, pytest.mark.anyio]
 PUBLISH, DEPTH = address(CODE, "/publiser"), "q_dybde_pa_leira"
 
 

@@ -14,7 +14,7 @@ from tests.storage.cases.case_types.editor import Editor
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, BERGEN
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.slow, pytest.mark.anyio]
 CODE = "REGNBED"
 OUTLINE = address(CODE)
 NEW_QUESTION = address(CODE, "/sporsmal", steg="details")

@@ -22,6 +22,8 @@ from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR
 from tests.support.sampling import sample
 
+pytestmark = pytest.mark.slow
+
 CODES = sorted(file.stem.upper().replace("_", "-") for file in (HERE / "types").glob("*.yaml"))
 
 

@@ -38,6 +38,8 @@ from tests.storage.cases.people import (
 from tests.storage.races import outcome_during
 from tests.support.waiting import until
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[4]
 SHIPPED: int = next(kind["version"] for kind in read_types() if kind["code"] == "RORM")
 ELSEWHERE = ADMINISTRATOR.model_copy(update={"utility": TRAINING})

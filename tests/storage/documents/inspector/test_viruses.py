@@ -47,6 +47,8 @@ from tests.support.inputs import edit_locked, oversized
 from tests.support.liars import LIARS, liar
 from tests.support.virus_scanner import VirusScanner
 
+pytestmark = pytest.mark.slow
+
 PAPER = oversized(2048)
 LATE = b"harmless today, known tomorrow"
 

@@ -38,6 +38,8 @@ from tests.storage.identity.driver import (
     Driver,
 )
 
+pytestmark = pytest.mark.slow
+
 FIRMS = {
     "311153056": "Trestien Rør AS",
     "312124718": "Gravlund og Sønner Entreprenør AS",

@@ -27,6 +27,8 @@ from tests.storage.identity.provider import (
     set_secret,
 )
 
+pytestmark = pytest.mark.slow
+
 
 def test_expired_sso_session_ends_only_the_portal_session(
     provider: Provider, driver: Driver

@@ -32,6 +32,8 @@ from tests.storage.identity.driver import BERGEN, PASSWORD, SYSTEM, TRAINING, Dr
 from tests.storage.identity.provider import ADA, EGIL, NILS, SIRI, UTA, Provider
 from tests.unit.sandbox.outside import Portal, PortalServer
 
+pytestmark = pytest.mark.slow
+
 
 def test_new_user_gets_roles_from_claims(provider: Provider, driver: Driver) -> None:
     assert driver.request(GetStaffLogin(utility=BERGEN)).provider == "Bergen ID"

@@ -47,6 +47,8 @@ from tests.storage.identity.driver import BERGEN, OTHER_ORGNR, TRAINING, Driver
 from tests.storage.identity.invited import invited, joining, token
 from tests.storage.identity.provider import ADA, SIRI, Provider
 
+pytestmark = pytest.mark.slow
+
 EMAIL, MOBILE = "admin@rorlegger.example", "+4799900007"
 
 

@@ -35,6 +35,8 @@ from tests.support.mails import HEADERS, file_part, multipart
 from tests.support.ports import free_port
 from tests.unit.sandbox.outside import Sandbox
 
+pytestmark = pytest.mark.slow
+
 REPORT = """From: MAILER-DAEMON@mx.example
 Content-Type: multipart/report; report-type=delivery-status; boundary=x
 

@@ -28,6 +28,8 @@ from tests.storage.notify.incidents.test_incidents import report as burst_main
 from tests.storage.notify.incidents.test_taking import hang_up
 from tests.storage.notify.locks import locked
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["watch"]
 
 

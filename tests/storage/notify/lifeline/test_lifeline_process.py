@@ -24,6 +24,8 @@ from tests.support import seeded
 from tests.support.ports import free_port
 from tests.support.waiting import until
 
+pytestmark = pytest.mark.slow
+
 NO_BROKER = "amqp://nobody:nothing@127.0.0.1:1/"
 ROOT = Path(__file__).parents[4]
 

@@ -13,6 +13,8 @@ from services.documents.surveys.survey import read_survey, recognises
 from tests.support.surveys import EAST, GOOD, NORTH, WRITERS
 from tests.unit.documents.surveys.test_surveys import UTM_32, report
 
+pytestmark = pytest.mark.slow
+
 seeded = settings(derandomize=True, max_examples=150, database=None)
 every_format = pytest.mark.parametrize("format", WRITERS)
 KINDS = {"KUM": "kum", "KRN": "stoppekran", "Utløp": "utlop", "TRE": "annet"}

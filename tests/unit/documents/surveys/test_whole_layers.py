@@ -18,6 +18,8 @@ from pyproj import CRS, Transformer
 from tests.support import seeded
 from tests.unit.documents.surveys.test_gdal_files import EAST, NORTH, PIPE, read, write, zipped
 
+pytestmark = pytest.mark.slow
+
 SAMPLES = Path(__file__).parents[3] / "support" / "samples"
 PIPES = 40
 

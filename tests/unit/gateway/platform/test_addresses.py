@@ -20,7 +20,7 @@ from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_token
 from tests.unit.sandbox.outside import Portal, PortalServer, Sandbox
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.slow, pytest.mark.anyio]
 
 
 @pytest.fixture(scope="module")

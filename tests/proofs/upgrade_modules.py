@@ -53,7 +53,7 @@ def _format_5(clients: data.Users, stored: data.Stored) -> None:
     paper = stored.staff_cases["paper"]
     caseworker.post(f"/operator/registered-cases/{paper}/corrections", correction)
     administrator.post("/operator/meters", {"number": "A2", "address": NEIGHBOUR["address"]})
-    stored.settings += ["/operator/utility", "/operator/meters/A2", "/operator/meter-jobs"]
+    stored.settings += ["/operator/meters/A2", "/operator/meter-jobs"]
     stored.staff_cases |= {
         name: stored.converted[name] for name in ("confirmed", "erased", "order")
     }

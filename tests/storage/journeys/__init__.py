@@ -1,1 +1,1 @@
-"""Journeys over the HTTP API and the pages that check only rules, against the portal in one process."""
+"""Journeys over the API and the pages that check only rules, against the portal in one process."""

@@ -6,6 +6,7 @@ from services.chassis import housekeeping
 from services.chassis.db import misuse
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, pump, sweep
 from services.chassis.transport.batches import expose_batch
+from services.chassis.transport.entrypoints import at_start
 from services.identity.accounts import reactions as accounts_reactions
 from services.identity.accounts import sweeps as accounts_sweeps
 from services.identity.api_keys import sweeps as api_keys_sweeps
@@ -45,6 +46,7 @@ class IdentityService:
     erase_due = sweep(accounts_sweeps.erase_due, every=60)
     deactivate_inactive = sweep(accounts_sweeps.deactivate_inactive, every=3600)
     look_up_waiting = pump(firms_sweeps.look_up_waiting, every=5)
+    publish_marked_firms = at_start(firms_sweeps.publish_marked_firms)
     remind_firms = sweep(firms_sweeps.remind_firms, every=600)
     end_yesterdays_practices = sweep(practice_sweeps.end_yesterdays_practices, every=600)
     erase_ended_practices = sweep(practice_sweeps.erase_ended_practices, every=60)

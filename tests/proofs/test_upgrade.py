@@ -71,6 +71,7 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
                 upgrade_modules.assert_paper_cases_are_repaired(clients, before.stored)
             if before.stored.staff_cases:
                 upgrade_modules.assert_meters_are_whole(clients)
+                upgrade_modules.assert_the_firm_gets_its_own_mail(clients)
         testbed.stop()
 
         if has_backups:

@@ -13,7 +13,9 @@ import httpx
 
 from services.chassis import clock
 from tests.journeys.cases import complete_draft, submitted
+from tests.journeys.conftest import NewFirm
 from tests.journeys.phones import NO_CERTIFICATES, Phones
+from tests.journeys.test_main_job_api import register
 from tests.journeys.visitor import Visitor
 from tests.proofs import upgrade_data as data
 from tests.storage.cases.meter_forms import swap
@@ -23,6 +25,7 @@ PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 500, "address": "Stikkledningen
 NEIGHBOUR = PLACE | {"bnr": 501, "address": "Stikkledningen 5"}
 BY_ADDRESS = PLACE | {"bnr": 502, "address": "Øvreveien 7B"}
 OWNER = {"name": "Pia Bjørnås", "postal_address": "Postboks 7, 5001 Fjordby"}
+STRANGER = "fremmed@annet.example"
 OWNER_MAIL, OBJECTION = "pia@eier.example", "Jeg har ikke bestilt dette."
 
 
@@ -35,6 +38,7 @@ def write(clients: data.Users, stored: data.Stored) -> None:
     _staff_cases(clients, stored)
     _fulfilled_order(clients, stored)
     _meter_swap(clients, stored)
+    _stranger_at_another_utility(clients["firm"])
     if stored.format >= 5:
         _format_5(clients, stored)
     for case_id in stored.staff_cases.values():
@@ -57,6 +61,23 @@ def _format_5(clients: data.Users, stored: data.Stored) -> None:
     stored.staff_cases |= {
         name: stored.converted[name] for name in ("confirmed", "erased", "order")
     }
+
+
+def _stranger_at_another_utility(firm: Visitor) -> None:
+    """Register the firm's number at Vestvik, which redirected its mail up to 0.5."""
+    stranger = NewFirm(firm.get("/firm")["orgnr"], "+4741000009", STRANGER)
+    url = f"http://vestvik.localhost:{firm.testbed.port}"
+    with Visitor(firm.testbed, compares=False, url=url) as visitor:
+        register(visitor, stranger, Phones(firm.testbed.sandbox_url))
+
+
+def assert_the_firm_gets_its_own_mail(clients: data.Users) -> None:
+    firm, phones = clients["firm"], Phones(clients["firm"].testbed.sandbox_url)
+    case_id, address = data.received(firm), firm.get("/firm")["emails"]["post"]
+    seen, seen_by_stranger = phones.ids(address), phones.ids(STRANGER)
+    data.request_information(clients["caseworker"], case_id)
+    assert case_id in phones.next_to(address, seen, holding="Hvor dypt?")["body"]
+    assert phones.ids(STRANGER) == seen_by_stranger
 
 
 def _is_journalled(caseworker: Visitor, case_id: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import BigInteger, Index, UniqueConstraint, text
+from sqlalchemy import BigInteger, Column, Index, Integer, Table, Text, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.wording import WordingRow
@@ -59,10 +59,20 @@ class Utility(Base):
 
 
 class Firm(Base):
-    """Read model of a firm's letter language, from the identity service's events."""
+    """Read model of a firm's letter language at a utility, from the identity service's events."""
 
-    __tablename__ = "firm"
+    __tablename__ = "firm_language"
 
+    utility: Mapped[str] = mapped_column(primary_key=True)
     firm_id: Mapped[str] = mapped_column(primary_key=True)
     language: Mapped[str]
     revision: Mapped[int]
+
+
+Table(  # unused; replicas of 0.5 read it during an upgrade
+    "firm",
+    Base.metadata,
+    Column("firm_id", Text, primary_key=True),
+    Column("language", Text, nullable=False),
+    Column("revision", Integer, nullable=False),
+)

@@ -66,12 +66,13 @@ ON CONFLICT (case_id) DO UPDATE SET
     received = known.received OR excluded.received
 RETURNING case_id, utility, firm_id, received, contact,
     (SELECT name FROM utility WHERE utility_id = known.utility) AS sender,
-    coalesce((SELECT language FROM firm WHERE firm.firm_id = known.firm_id), 'nb') AS language,
+    coalesce((SELECT language FROM firm_language AS firm
+        WHERE firm.utility = known.utility AND firm.firm_id = known.firm_id), 'nb') AS language,
     received AND journal_length = 0 AND EXISTS (SELECT FROM document
         WHERE document.case_id = known.case_id AND sent_at IS NOT NULL) AS has_waiting_files,
     (SELECT texts FROM wording WHERE wording.utility = known.utility AND key = 'receipt'
-        AND wording.language
-            = coalesce((SELECT firm.language FROM firm WHERE firm.firm_id = known.firm_id), 'nb')
+        AND wording.language = coalesce((SELECT firm.language FROM firm_language AS firm
+            WHERE firm.utility = known.utility AND firm.firm_id = known.firm_id), 'nb')
         ORDER BY wording.version DESC LIMIT 1) AS receipt_wording,
     (SELECT letterhead FROM utility WHERE utility_id = known.utility)
 """

@@ -118,7 +118,7 @@ def lock_unwritten(session: Session, job_id: str) -> LetterJob | None:
 
 
 def language_and_sender(session: Session, firm_id: str, utility_id: str) -> tuple[Language, str]:
-    firm, utility = session.get(Firm, firm_id), session.get(Utility, utility_id)
+    firm, utility = session.get(Firm, (utility_id, firm_id)), session.get(Utility, utility_id)
     return as_language(firm.language if firm else ""), utility.name if utility else ""
 
 
@@ -160,12 +160,16 @@ def upsert_utility(session: Session, utility_id: str, sequence: int, **facts: An
     )
 
 
-def upsert_language(session: Session, firm_id: str, language: str, revision: int) -> None:
+def upsert_language(
+    session: Session, utility: str, firm_id: str, language: str, revision: int
+) -> None:
     """Store the firm's letter language, unless a newer revision is stored."""
-    new = insert(Firm).values(firm_id=firm_id, language=language, revision=revision)
+    new = insert(Firm).values(
+        utility=utility, firm_id=firm_id, language=language, revision=revision
+    )
     session.execute(
         new.on_conflict_do_update(
-            index_elements=[Firm.firm_id],
+            index_elements=[Firm.utility, Firm.firm_id],
             set_={"language": new.excluded.language, "revision": new.excluded.revision},
             where=Firm.revision < new.excluded.revision,
         )

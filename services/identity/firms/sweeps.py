@@ -11,6 +11,7 @@ from services.chassis.messages import Actor
 from services.identity.contract.errors import (
     TooManySends,
 )
+from services.identity.contract.events.firms import FirmChanged
 from services.identity.contract.events.qualifications import QualificationEnding
 from services.identity.firms.firm_record import FirmRecord, apply_registry_answer
 from services.identity.firms.rules import reminder_due
@@ -43,6 +44,15 @@ def look_up_waiting() -> int:
             enhetsregisteret.save_answer(work.session, answer, work.now)
             apply_registry_answer(work, answer)
     return 1
+
+
+def publish_marked_firms(work: Work) -> int:
+    """Publish the present details of the firms that a migration has marked; return the count."""
+    marked = firms.lock_to_publish(work.session)
+    for firm, known in marked:
+        known.needs_publishing = False
+        FirmRecord(work, firm, known).emit(FirmChanged)
+    return len(marked)
 
 
 def remind_firms(work: Work) -> int:

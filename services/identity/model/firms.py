@@ -125,6 +125,8 @@ class FirmAtUtility(Base):
     reminded_at: Mapped[datetime | None]
     confirm_hash: Mapped[str | None]
     """Hash of the token in the latest confirmation reminder."""
+    needs_publishing: Mapped[bool] = mapped_column(server_default="false")
+    """Set by a migration when the other services must rebuild their copy of this row."""
 
 
 class RegistryEntry(Base):

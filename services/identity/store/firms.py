@@ -170,6 +170,18 @@ def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | 
     )
 
 
+def lock_to_publish(session: Session) -> list[Row]:
+    """Lock and return the firms that a migration has marked for publishing."""
+    rows = session.execute(
+        select(Firm, FirmAtUtility)
+        .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
+        .where(FirmAtUtility.needs_publishing)
+        .order_by(Firm.firm_id, FirmAtUtility.utility)
+        .with_for_update()
+    ).all()
+    return [(firm, known) for firm, known in rows]
+
+
 def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
     """Lock and return approved firms that are due a yearly profile confirmation reminder."""
     rows = session.execute(

@@ -108,7 +108,7 @@ def _check(key: str, values: Mapping[str, str]) -> Mapping[str, str]:
 
 def known_firm(work: Work, firm_id: str) -> Sequence[Recipient]:
     """Return the firm as a recipient at its e-mail address. Raises RecipientUnknown."""
-    return _known(contacts.find(work.session, firms=[firm_id]))
+    return _known(contacts.find(work.session, work.actor.utility, firms=[firm_id]))
 
 
 def contact_or_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequence[Recipient]:
@@ -123,7 +123,7 @@ def contact_and_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequen
     """
     if not firm_id:  # staff send the letters of a case without a firm
         return []
-    found = contacts.find(work.session, person=contact_id, firms=[firm_id])
+    found = contacts.find(work.session, work.actor.utility, person=contact_id, firms=[firm_id])
     first, *others = _known([each for each in found if each.active])
     return [first, *(each for each in others if each.email.lower() != first.email.lower())]
 
@@ -135,7 +135,11 @@ def active_person(work: Work, person_id: str | None) -> Sequence[Recipient]:
     """
     if person_id is None:
         return []
-    return [each for each in _known(contacts.find(work.session, person=person_id)) if each.active]
+    return [
+        each
+        for each in _known(contacts.find(work.session, work.actor.utility, person=person_id))
+        if each.active
+    ]
 
 
 def _known(found: Sequence[Recipient]) -> Sequence[Recipient]:

@@ -29,10 +29,11 @@ class Contact(Base):
 
 
 class FirmContact(Base):
-    """A firm's contact details, copied from identity's events."""
+    """The contact details that a firm has given one utility, copied from identity's events."""
 
     __tablename__ = "firm_contact"
 
+    utility: Mapped[str] = mapped_column(primary_key=True)
     firm_id: Mapped[str] = mapped_column(primary_key=True)
     revision: Mapped[int]
     orgnr: Mapped[str]

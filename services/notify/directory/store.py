@@ -53,22 +53,28 @@ SELECT 'person:' || person_id AS key, language, email, coalesce(mobile, ''), per
 FROM contact WHERE person_id = ANY(%(people)s)
 UNION ALL
 SELECT 'firm:' || firm_id, language, email, '', NULL, true
-FROM firm_contact WHERE firm_id = ANY(%(firms)s)
+FROM firm_contact WHERE utility = %(utility)s::text AND firm_id = ANY(%(firms)s)
 ORDER BY person_id, key
 """
-"""Selects the fields of a `Recipient` for the parameters `people` and `firms`."""
+"""Selects the fields of a `Recipient` for the parameters `utility`, `people` and `firms`."""
 
 
 def find(
     session: Session,
+    utility: str,
     *,
     person: str | None = None,
     people: Sequence[str] = (),
     firms: Sequence[str] = (),
 ) -> list[Recipient]:
-    """Return the given people and firms as recipients, people first. Unknown ids are skipped."""
+    """Return the given people and firms as recipients, people first. Unknown ids are skipped.
+
+    A firm has the address that it gave this utility.
+    """
     requested = {"people": [person, *people] if person else list(people), "firms": list(firms)}
-    return [Recipient(*row) for row in run_planned(session, FIND, requested)]
+    return [
+        Recipient(*row) for row in run_planned(session, FIND, {"utility": utility, **requested})
+    ]
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:
@@ -143,20 +149,21 @@ def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Rec
     ]
 
 
+def is_approved_firm(utility: str) -> ColumnElement[bool]:
+    """Return an SQL condition for the `FirmContact` rows of the utility's approved firms."""
+    approved = select(FirmStanding.firm_id).filter_by(utility=utility, status="approved")
+    return and_(FirmContact.utility == utility, FirmContact.firm_id.in_(approved))
+
+
 def approved_firms(session: Session, utility: str) -> list[Recipient]:
-    approved = select(FirmStanding.firm_id).where(
-        FirmStanding.utility == utility, FirmStanding.status == "approved"
-    )
-    return find(session, firms=session.scalars(approved).all())
+    approved = select(FirmContact.firm_id).where(is_approved_firm(utility))
+    return find(session, utility, firms=session.scalars(approved).all())
 
 
 def approved_firm(session: Session, utility: str, orgnr: str) -> FirmContact | None:
     """Return the firm with this organisation number, if the utility has approved it."""
-    approved = select(FirmStanding.firm_id).where(
-        FirmStanding.utility == utility, FirmStanding.status == "approved"
-    )
-    wanted = (FirmContact.orgnr == orgnr, FirmContact.firm_id.in_(approved))
-    return session.scalar(select(FirmContact).where(*wanted).order_by(FirmContact.firm_id).limit(1))
+    found = select(FirmContact).where(is_approved_firm(utility), FirmContact.orgnr == orgnr)
+    return session.scalar(found.order_by(FirmContact.firm_id).limit(1))
 
 
 def case_party(session: Session, case_id: str) -> CaseParty | None:
@@ -223,6 +230,7 @@ def upsert_firm(session: Session, facts: Mapping[str, Any], language: str | None
         session.execute(
             update(FirmContact)
             .where(
+                FirmContact.utility == facts["utility"],
                 FirmContact.firm_id == facts["firm_id"],
                 FirmContact.language_revision < facts["revision"],
             )

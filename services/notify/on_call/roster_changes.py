@@ -63,7 +63,9 @@ def _notify(work: Work, key: str, line: Line, change: Handover, *, to: str | Non
         return {**fields, "name": names.get(change.taker or "", nobody)}
 
     about = f"{work.trace}:{change.starts_at.isoformat()}"
-    queue_message(work, key, contacts.find(work.session, person=to), values, about=about)
+    queue_message(
+        work, key, contacts.find(work.session, work.actor.utility, person=to), values, about=about
+    )
 
 
 def notify_if_unreachable(work: Work, person_id: str) -> None:

@@ -51,6 +51,6 @@ def _reporter(work: Work, report: Issue) -> list[Recipient]:
         return [Recipient(key, report.language, report.email, own=own)]
     return [
         Recipient(each.key, each.language, each.email, person_id=each.person_id, own=own)
-        for each in contacts.find(work.session, people=[report.person_id])
+        for each in contacts.find(work.session, work.actor.utility, people=[report.person_id])
         if each.active
     ]

@@ -34,7 +34,9 @@ def notify_slot(
     return queue_message(
         work,
         key,
-        contact_recipients(work.session, [(each.contact_id, each.firm_id) for each in to]),
+        contact_recipients(
+            work.session, seminar.utility, [(each.contact_id, each.firm_id) for each in to]
+        ),
         lambda language: {
             "title": in_language(seminar.title, language),
             "when": when(slot, language),
@@ -114,12 +116,14 @@ def place(seminar: Seminar) -> str:
     return ", ".join(filter(None, (venue["name"], venue["address"])))
 
 
-def contact_recipients(session: Session, who: Sequence[tuple[str, str]]) -> list[Recipient]:
+def contact_recipients(
+    session: Session, utility: str, who: Sequence[tuple[str, str]]
+) -> list[Recipient]:
     """Return a recipient for each (person, firm) pair: the person, or the firm if they have
     left.
     """
     people, firms = ([each[part] for each in who] for part in (0, 1))
-    found = contacts.find(session, people=people, firms=firms)
+    found = contacts.find(session, utility, people=people, firms=firms)
     known = {each.key: each for each in found if each.active}
     recipients = (
         known.get(f"person:{person}") or known.get(f"firm:{firm}") for person, firm in who

@@ -70,7 +70,7 @@ def mail_owner(work: Work, webhook: Webhook, message: str, **more: str) -> None:
     page = f"/webhooks/{webhook.webhook_id}"
     if webhook.firm_id:
         link = links.contractor(f"/foretak{page}")
-        recipients = contacts.find(work.session, firms=[webhook.firm_id])
+        recipients = contacts.find(work.session, webhook.utility, firms=[webhook.firm_id])
     else:
         message, link = FOR_STAFF[message], links.operator(page)
         recipients = contacts.staff_with(work.session, webhook.utility, ["administrator"])

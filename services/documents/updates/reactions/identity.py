@@ -37,37 +37,42 @@ def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
 
 def on_firm_registered(event: FirmRegistered, work: Work) -> None:
     """Store the new firm's letter language."""
-    letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
+    _store_language(work, event, event.language)
 
 
 def on_firm_changed(event: FirmChanged, work: Work) -> None:
     """Update the firm's letter language if the event includes one."""
     if event.language is not None:
-        letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
+        _store_language(work, event, event.language)
 
 
 def on_firm_approved(event: FirmApproved, work: Work) -> None:
     """Store the firm's language and queue its approval letter."""
-    letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
+    _store_language(work, event, event.language)
     _order_letter(work, event, "approved", event.note)
 
 
 def on_firm_rejected(event: FirmRejected, work: Work) -> None:
     """Store the firm's language and queue a rejection letter with the reason."""
-    letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
+    _store_language(work, event, event.language)
     _order_letter(work, event, "rejected", event.reason)
 
 
 def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
     """Store the firm's language and queue a suspension letter with the reason."""
-    letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
+    _store_language(work, event, event.language)
     _order_letter(work, event, "suspended", event.reason)
 
 
 def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
     """Store the firm's language and queue a letter saying that its suspension is lifted."""
-    letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
+    _store_language(work, event, event.language)
     _order_letter(work, event, "lifted", "")
+
+
+def _store_language(work: Work, event: FirmEvent, language: str) -> None:
+    utility = work.actor.utility
+    letters.upsert_language(work.session, utility, event.firm_id, language, event.revision)
 
 
 def _order_letter(work: Work, event: FirmEvent, decision: FirmDecision, text: str) -> None:

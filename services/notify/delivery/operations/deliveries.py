@@ -168,7 +168,7 @@ def _may_be_resent(row: Delivery) -> bool:
 def _current_address(work: Work, key: str, row: Delivery) -> str:
     kind, _, id = key.partition(":")
     person, firms = (id if kind == "person" else None), ([id] if kind == "firm" else [])
-    known = contacts.find(work.session, person=person, firms=firms)
+    known = contacts.find(work.session, row.utility, person=person, firms=firms)
     return (known[0].address(row.channel) if known else "") or row.recipient
 
 

@@ -10,7 +10,8 @@ from sqlalchemy.dialects.postgresql import array, insert
 from sqlalchemy.orm import Session
 
 from services.chassis.ids import secret
-from services.notify.directory.model import FirmContact, FirmStanding
+from services.notify.directory.model import FirmContact
+from services.notify.directory.store import is_approved_firm
 from services.notify.news.model import News, NewsReader
 
 
@@ -41,7 +42,6 @@ def add_firms(session: Session, utility: str, professions: Collection[str]) -> N
     address = func.lower(FirmContact.email)
     firms = session.execute(
         select(address, func.min(FirmContact.language))
-        .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
         .where(*_firms(utility), _is_any_of(professions))
         .group_by(address)
     ).all()
@@ -55,7 +55,6 @@ def next_to_mail(session: Session, article: News, limit: int) -> Sequence[NewsRe
     """
     has_profession = (
         select(FirmContact.firm_id)
-        .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
         .where(*_firms(article.utility), _is_any_of(article.professions))
         .where(func.lower(FirmContact.email) == NewsReader.email)
     )
@@ -74,9 +73,9 @@ def professions_of_firms(session: Session, utility: str) -> Sequence[tuple[str, 
         NewsReader.utility == utility, NewsReader.ended_at.is_not(None)
     )
     found = session.execute(
-        select(func.lower(FirmContact.email), FirmContact.professions)
-        .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
-        .where(*_firms(utility), func.lower(FirmContact.email).not_in(ended))
+        select(func.lower(FirmContact.email), FirmContact.professions).where(
+            *_firms(utility), func.lower(FirmContact.email).not_in(ended)
+        )
     )
     return [(email, professions) for email, professions in found]
 
@@ -90,11 +89,7 @@ def delete_unconfirmed(session: Session, asked_before: datetime) -> int:
 
 def _firms(utility: str) -> tuple[ColumnElement[bool], ...]:
     """Return SQL conditions for the utility's approved firms that have an e-mail address."""
-    return (
-        FirmStanding.utility == utility,
-        FirmStanding.status == "approved",
-        FirmContact.email != "",
-    )
+    return is_approved_firm(utility), FirmContact.email != ""
 
 
 def _is_any_of(professions: Collection[str]) -> ColumnElement[bool]:

@@ -140,8 +140,9 @@ def _recipient(
 
 
 def _store(work: Work, event: _Judged | FirmChanged, status: str) -> None:
-    """Store the firm's contact details and its status at the event's utility."""
+    """Store the firm's contact details and status at the event's utility."""
     facts: dict[str, Any] = {
+        "utility": work.actor.utility,
         "firm_id": event.firm_id,
         "revision": event.revision,
         "orgnr": event.orgnr,

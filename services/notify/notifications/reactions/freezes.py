@@ -67,7 +67,7 @@ def _already_notified(work: Work, freeze_id: str) -> list[Recipient]:
     causes = [f"{key}:{freeze_id}:" for key in ("freeze_announced", "freeze_moved")]
     keys = deliveries.notified_keys(work.session, causes)
     firms = [key.removeprefix("firm:") for key in keys if key.startswith("firm:")]
-    return contacts.find(work.session, firms=firms)
+    return contacts.find(work.session, work.actor.utility, firms=firms)
 
 
 def _everything(event: FreezeChanged) -> Values:

@@ -147,7 +147,9 @@ def _notify(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
             return fields
         return {**fields, "in_return": _in_return(swap, key, work.actor.name, language)}
 
-    queue_message(work, key, contacts.find(work.session, person=to), values, about=swap.id)
+    queue_message(
+        work, key, contacts.find(work.session, work.actor.utility, person=to), values, about=swap.id
+    )
 
 
 def _in_return(swap: DutySwap, key: str, name: str, language: Language) -> str:

@@ -84,7 +84,7 @@ def _send_answer(work: Work, seminar: Seminar, remark: SeminarRemark) -> None:
     queue_message(
         work,
         "seminar_answer",
-        contact_recipients(work.session, [(remark.person_id, remark.firm_id)]),
+        contact_recipients(work.session, work.actor.utility, [(remark.person_id, remark.firm_id)]),
         lambda language: {
             "title": in_language(seminar.title, language),
             "question": remark.text,

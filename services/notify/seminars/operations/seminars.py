@@ -121,7 +121,9 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
     reported = queue_message(
         work,
         "seminar_thanks",
-        contact_recipients(work.session, [(each.contact_id, each.firm_id) for each in came]),
+        contact_recipients(
+            work.session, work.actor.utility, [(each.contact_id, each.firm_id) for each in came]
+        ),
         lambda language: {
             "title": in_language(row.title, language),
             "note": in_language(row.thanks, language),

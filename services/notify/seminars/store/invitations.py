@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
-from services.notify.directory.model import FirmContact, FirmStanding
+from services.notify.directory.model import FirmContact
 from services.notify.directory.store import Recipient
 from services.notify.seminars.model import Seminar, SeminarOptOut, SeminarSignUp, SeminarSlot
 
@@ -34,7 +34,7 @@ def to_invite(
         found = found.where(or_(FirmContact.professions == [], *has_one))
     known = {*invited(session, seminar), *(each.firm_id for each in sign_ups)}
     firms = [firm for firm in session.scalars(found) if firm not in known]
-    return [each for each in contacts.find(session, firms=firms) if each.email]
+    return [each for each in contacts.find(session, seminar.utility, firms=firms) if each.email]
 
 
 def unanswered(
@@ -51,16 +51,13 @@ def unanswered(
     found = select(FirmContact.firm_id).where(
         *_wants_mail(seminar.utility), FirmContact.firm_id.in_(silent)
     )
-    return contacts.find(session, firms=session.scalars(found).all())
+    return contacts.find(session, seminar.utility, firms=session.scalars(found).all())
 
 
 def _wants_mail(utility: str) -> tuple[ColumnElement[bool], ...]:
     """Return SQL conditions for the utility's approved firms that have not opted out."""
-    approved = select(FirmStanding.firm_id).where(
-        FirmStanding.utility == utility, FirmStanding.status == "approved"
-    )
     said_no = select(SeminarOptOut.firm_id).where(SeminarOptOut.utility == utility)
-    return FirmContact.firm_id.in_(approved), FirmContact.firm_id.not_in(said_no)
+    return contacts.is_approved_firm(utility), FirmContact.firm_id.not_in(said_no)
 
 
 def cause(seminar: Seminar) -> str:

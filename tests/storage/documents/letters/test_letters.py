@@ -274,6 +274,8 @@ def test_the_letter_is_in_the_firms_language(
     consume(FirmRegistered(**FIRM, municipality="Bergen", language=first[0], revision=first[1]))
     if then:
         consume(FirmApproved(**FIRM, language=then[0], revision=then[1]))
+    elsewhere = FirmRegistered(**FIRM, municipality="Vestvik", language="en", revision=99)
+    consume(elsewhere, utility="vestvik")
     consume(received())
     write_next_letter()
 

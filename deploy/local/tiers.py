@@ -5,12 +5,16 @@ from collections.abc import Sequence
 MAIN_JOB = "tests/journeys/test_main_job_api.py"
 SYSTEM_FOLDERS = ("tests/journeys", "tests/wire", "tests/proofs", "tests/browser")
 """The browser tests come last: their files are short, so the workers finish together."""
-WHOLE_PORTAL = ("tests/storage/lives", "tests/storage/journeys")
-"""The storage tests that run the gateway and all services. `make test` leaves them out."""
+SLOW_FOLDERS = (
+    *("tests/storage/lives", "tests/storage/journeys"),  # the gateway and all services
+    *("tests/unit/sandbox", "tests/unit/telephone"),  # stand-ins that run as servers
+    *("tests/unit/local", "tests/unit/doctor"),  # commands that start processes
+)
+"""The folders that `make test` leaves out, and CI runs."""
 TIERS = {
     "test": (
         *(MAIN_JOB, "tests/storage", "tests/unit", "tests/support"),
-        *(f"--ignore={folder}" for folder in WHOLE_PORTAL),
+        *(f"--ignore={folder}" for folder in SLOW_FOLDERS),
         *("-m", "not proof and not slow"),
     ),
     "test-system": (*SYSTEM_FOLDERS, "-m", "not proof"),

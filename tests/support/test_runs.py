@@ -13,6 +13,8 @@ from tests.bench import surveys
 from tests.proofs import __main__ as proofs
 from tests.proofs.ledger import PROOFS, Proof
 
+pytestmark = pytest.mark.slow
+
 
 def chosen_proofs() -> list[str]:
     return [proof.name for proof in proofs.chosen()]
@@ -77,7 +79,6 @@ def test_proof_results_are_merged_in_the_data_folder(
     assert {name: run["holds"] for name, run in stored.items()} == {"broker": True, "backup": False}
 
 
-@pytest.mark.slow
 def test_the_survey_benchmark_stores_its_series_in_the_data_folder(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

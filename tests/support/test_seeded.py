@@ -9,10 +9,14 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import pytest
+
 from deploy.local.description import VARIABLE
 from deploy.local.paths import ROOT
 from services.chassis.norway.phone import parse_mobile
 from tests.support import seeded
+
+pytestmark = pytest.mark.slow
 
 DRAW = "from tests.support import seeded; print(seeded.word(), seeded.identifier())"
 

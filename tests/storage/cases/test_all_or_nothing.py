@@ -78,6 +78,8 @@ from tests.storage.cases.journal.test_records import steps_without_record
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
 from tests.storage.lives.other_cases import TO
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def careful(driver: Driver, request: pytest.FixtureRequest) -> Iterator[FaultInjectingDriver]:

@@ -16,8 +16,6 @@ import trustme
 from services.notify.contract.telephony import fallback_name
 from tests.unit.doctor.support import doctor
 
-pytestmark = pytest.mark.slow
-
 NAME = fallback_name("token", "fjordby")
 
 

@@ -10,8 +10,6 @@ from tests.support.servers.oidc import CLIENT_ID, CLIENT_SECRET, oidc_server
 from tests.unit.doctor.support import doctor
 from tests.unit.sandbox.outside import PortalServer
 
-pytestmark = pytest.mark.slow
-
 OPERATOR = "https://operator.vann.example"
 REDIRECT_URI = f"{OPERATOR}/logg-inn/tilbyder/svar"
 DISCOVERY = "/.well-known/openid-configuration"

@@ -7,8 +7,6 @@ import pytest
 from tests.unit.doctor.support import doctor
 from tests.unit.sandbox.outside import Sandbox
 
-pytestmark = pytest.mark.slow
-
 GATEWAY = {"ENVIRONMENT": "sandbox"}
 REGISTERS = pytest.mark.parametrize(
     ("name", "setting", "path"),

@@ -9,8 +9,6 @@ from deploy.local.ports import assign
 from tests.support.virus_scanner import VirusScanner
 from tests.unit.doctor.support import doctor
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def scanner():

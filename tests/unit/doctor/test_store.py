@@ -9,8 +9,6 @@ from deploy.doctor.runner import texts
 from tests.support.s3_answers import MISSING, THERE, s3_answering
 from tests.unit.doctor.support import doctor
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def advice(monkeypatch):

@@ -14,8 +14,6 @@ from tests.unit.doctor.support import doctor
 from tests.unit.sandbox.outside import ACCOUNT, PERSON, PORTAL_NUMBER, TOKEN, Sandbox, until
 from tests.unit.telephone.site import vonage_application
 
-pytestmark = pytest.mark.slow
-
 HOME = "http://localhost:9"
 INCOMING = f"{HOME}/hooks/twilio/voice/incoming"
 FALLBACK = fallback_name(TOKEN, "fjordby")

@@ -24,7 +24,6 @@ from tests.unit.local.test_site_command import FLAGS, calls, init, machine
 
 __all__ = ["machine"]
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.skipif(not shutil.which("rsync"), reason="`make test-deps` installs rsync"),
 ]
 RUNNING = "proxy postgres rabbitmq clamav freshclam gateway identity cases documents notify"

@@ -16,8 +16,6 @@ from deploy.local.logs import Console
 from deploy.local.paths import DataFolder
 from deploy.local.supervisor import Supervisor
 
-pytestmark = pytest.mark.slow
-
 FOR_EVER = "import signal; print('alive', flush=True); signal.pause()"
 LOGS_ITS_KILL_POINT = (
     "import os, signal; print('point', os.environ.get('FAULT_POINT'), flush=True); signal.pause()"

@@ -8,8 +8,6 @@ from twilio.rest import Client
 
 from .outside import PERSON, PORTAL_NUMBER, Portal, Sandbox, until
 
-pytestmark = pytest.mark.slow
-
 ALARM = """<Response>
   <Gather numDigits="1" action="/hooks/twilio/voice/ack?incident=7" timeout="30">
     <Say language="nb-NO" voice="Polly.Liv">Vannlekkasje i Prøvegata. Trykk 1 for å kvittere.</Say>

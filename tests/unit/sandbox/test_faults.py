@@ -10,8 +10,6 @@ from twilio.rest import Client
 
 from .outside import PERSON, PORTAL_NUMBER, Portal, Sandbox, until
 
-pytestmark = pytest.mark.slow
-
 
 def text(twilio: Client, portal: Portal) -> str:
     sent = twilio.messages.create(

@@ -19,8 +19,6 @@ from tests.unit.notify.lifeline.test_lifeline_disk import changed
 from tests.unit.sandbox.outside import PORTAL_NUMBER, Sandbox, until
 from tests.unit.telephone.site import ON_CALL, Site
 
-pytestmark = pytest.mark.slow
-
 CALLER = "+4740000001"
 
 

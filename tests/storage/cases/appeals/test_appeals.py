@@ -30,6 +30,8 @@ from tests.storage.cases.ordering import MONDAY, ordering
 from tests.storage.cases.parties.test_parties import PRO, joined
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, BOTH, CASEWORKER, FIRM, READER
 
+pytestmark = pytest.mark.slow
+
 REASON = "Vi har sett på saken på nytt"
 
 

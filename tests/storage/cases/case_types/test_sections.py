@@ -11,7 +11,7 @@ from tests.storage.cases.people import ADMINISTRATOR
 from tests.support.documentation import example
 
 __all__ = ["garden"]
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.slow, pytest.mark.anyio]
 DEPTH = "q_dybde_pa_leira"
 
 

@@ -17,6 +17,8 @@ from tests.storage.cases.parties.test_transfers import BOTH_SAID
 from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER
 from tests.storage.cases.test_access_rules import ABOUT_A_CASE, _request
 
+pytestmark = pytest.mark.slow
+
 A_FIRMS = [spec for spec in ABOUT_A_CASE if "contractor" in spec.request.access.grants]
 SEES_WHAT_IT_SAW = {
     "get_case",

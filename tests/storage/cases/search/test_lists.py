@@ -32,6 +32,8 @@ from tests.storage.cases.people import (
 )
 from tests.storage.cases.statements import counted
 
+pytestmark = pytest.mark.slow
+
 
 def _found(driver: Driver, q: str) -> list[str]:
     return [row.title for row in driver.request(ListCases(q=q), CASEWORKER).items]

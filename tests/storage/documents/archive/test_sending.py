@@ -42,6 +42,8 @@ from tests.storage.documents.stories import (
 )
 from tests.support.arkivmelding import error, receipt
 
+pytestmark = pytest.mark.slow
+
 UNKNOWN = "00000000-0000-4000-8000-000000000000"
 
 

@@ -59,6 +59,8 @@ from tests.storage.documents.stories import (
 from tests.support.inputs import docx_method, heic_phone_photo, pdf_fdv_separator
 from tests.unit.documents.samples import DWG, picture
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _case(store: ObjectStore) -> None:

@@ -46,6 +46,8 @@ from tests.storage.identity.driver import (
 from tests.storage.identity.provider import faults
 from tests.unit.sandbox.outside import Sandbox
 
+pytestmark = pytest.mark.slow
+
 RESOURCE = "urn:altinn:resource:bergen-portal"
 
 

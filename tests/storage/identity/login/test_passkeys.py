@@ -36,6 +36,8 @@ from services.identity.settings import identity_settings
 from tests.storage.identity.driver import SYSTEM, Driver
 from tests.support.authenticator import Authenticator
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def phone(driver: Driver, nora: Actor) -> Authenticator:

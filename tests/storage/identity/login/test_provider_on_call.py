@@ -23,6 +23,8 @@ from tests.storage.notify import driver as notify_driver
 from tests.storage.notify.duty_roster import RESERVE, in_hours, officer
 from tests.storage.notify.incidents.test_incidents import report
 
+pytestmark = pytest.mark.slow
+
 MOBILE = "+4799900008"
 HAPPENINGS: dict[str, tuple[Callable[[Provider], object], str]] = {
     "sign-on expired": (lambda provider: provider.change(SIRI, end_session=True), MOBILE),

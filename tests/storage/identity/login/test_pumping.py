@@ -22,6 +22,8 @@ from services.identity.store import sends
 from tests.storage.identity.driver import BERGEN, NORAS_MOBILE, Driver, registration
 from tests.storage.identity.login.test_parallel_guesses import outcome_of
 
+pytestmark = pytest.mark.slow
+
 TRIES = 40
 FROM = Caller(address="198.51.100.7")
 Attack = Callable[[Driver, int], None]

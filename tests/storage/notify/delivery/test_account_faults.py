@@ -34,6 +34,8 @@ from tests.storage.notify.driver import (
 from tests.storage.notify.locks import locked
 from tests.support import seeded
 
+pytestmark = pytest.mark.slow
+
 PASSWORD = AccountFault("smtp 535 5.7.8", "SMTP_PASSWORD")
 TOKEN = AccountFault("twilio 20003", "TWILIO_AUTH_TOKEN")
 LINK = {"link": "https://vann.example"}

@@ -42,6 +42,8 @@ from tests.storage.notify.duty_roster import (
 )
 from tests.storage.notify.incidents.test_incidents import REFERENCE, report
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["roster"]
 
 

@@ -18,6 +18,8 @@ from tests.support.bombs import jpeg_of_scans, jpeg_of_segments
 from tests.unit.documents.isolated import end_servers, verdict
 from tests.unit.documents.samples import GOOD, TYPE_CONFUSION
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _servers() -> Iterator[None]:
@@ -31,7 +33,6 @@ def test_isolated_verdicts_match_the_inspection_steps() -> None:
         assert verdict(filename, content) == reason
 
 
-@pytest.mark.slow
 def test_a_file_that_takes_too_much_time_is_refused_and_the_next_is_read() -> None:
     assert verdict("a.jpg", jpeg_of_segments()) == "too_complex"
     assert verdict("a.pdf", GOOD["PLAN.PDF"]) == "accepted"

@@ -29,6 +29,7 @@ def handled_by_muffe(driver: Driver) -> None:
     """Report an incident, record that the firm Muffe handled it, and close it."""
     driver.know_nora()
     driver.consume(approved())
+    driver.consume(approved(3), utility=OTHER_UTILITY)
     driver.request(report())
     driver.request(DescribeIncident(reference=REFERENCE, severity=1, orgnr="311153056"), DUTY)
     driver.request(CLOSE, DUTY)

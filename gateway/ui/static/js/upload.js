@@ -98,6 +98,7 @@ function resumeSubmit(form) {
   else form.requestSubmit(button);
 }
 
+const refreshFiles = (box) => refresh(`[data-field="${CSS.escape(box.dataset.field)}"] [data-kept]`);
 const erase = (box, id) => call("DELETE", `/cases/${box.dataset.caseId}/files/${id}`);
 
 async function take(box, { file, made }) {
@@ -121,7 +122,7 @@ async function take(box, { file, made }) {
     made.id = `fil-${document_.document_id}`;
     box.querySelector("[data-kept]").append(made);
     // The live update with the inspection's result may have arrived before this row was in the list.
-    refresh(`[data-field="${CSS.escape(box.dataset.field)}"] [data-kept]`);
+    refreshFiles(box);
     box.closest("form").dispatchEvent(new CustomEvent("save-now"));
   } catch (problem) {
     refuse(made, problem instanceof Refused ? `${problem.problem.title ?? ""} ${problem.problem.detail ?? ""}`.trim() : box.dataset.failed);
@@ -142,6 +143,7 @@ async function remove(box, made) {
     }
   }
   made.remove();
+  refreshFiles(box); // another row may name this file as its duplicate
   box.closest("form").dispatchEvent(new CustomEvent("save-now"));
 }
 

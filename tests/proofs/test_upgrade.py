@@ -10,6 +10,7 @@ import json
 import os
 import shutil
 import subprocess
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -21,6 +22,7 @@ from deploy.local.description import Description
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.processes import PROCESSES
 from deploy.local.testbed import Testbed
+from services.chassis import clock
 from tests.journeys.visitor import Visitor
 from tests.proofs import upgrade_data as data
 from tests.proofs import upgrade_modules
@@ -85,11 +87,26 @@ def write_and_read(clients: data.Users, release: str) -> Before:
     stored = data.write(clients, release)
     if stored.format >= 4:
         upgrade_modules.write(clients, stored)
-    responses = read_back(clients, stored)
+    responses = settled(lambda: read_back(clients, stored))
     audit_log = data.audit_log(clients["administrator"])
     assert {entry["service"] for entry in audit_log.values()} >= {"cases", "documents", "identity"}
     cookies = {role: dict(client.cookies) for role, client in clients.items()}
     return Before(stored, responses, audit_log, cookies)
+
+
+def settled(read: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    """Read until nothing changes for longer than the journal takes to number an entry."""
+    last, since = read(), clock.monotonic()
+
+    def is_quiet() -> bool:
+        nonlocal last, since
+        if clock.monotonic() < since + 4:
+            return False
+        earlier, last, since = last, read(), clock.monotonic()
+        return earlier == last
+
+    until(is_quiet, within=120, what="the old release's background work")
+    return last
 
 
 def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:

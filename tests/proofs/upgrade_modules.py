@@ -6,7 +6,6 @@ import csv
 import re
 from dataclasses import replace
 from datetime import timedelta
-from functools import partial
 from typing import Any
 
 import httpx
@@ -41,8 +40,6 @@ def write(clients: data.Users, stored: data.Stored) -> None:
     _stranger_at_another_utility(clients["firm"])
     if stored.format >= 5:
         _format_5(clients, stored)
-    for case_id in stored.staff_cases.values():
-        until(partial(_is_journalled, clients["caseworker"], case_id), what="the running numbers")
     stored.settings += ["/operator/rules", "/operator/meter-exports"]
 
 
@@ -78,11 +75,6 @@ def assert_the_firm_gets_its_own_mail(clients: data.Users) -> None:
     data.request_information(clients["caseworker"], case_id)
     assert case_id in phones.next_to(address, seen, holding="Hvor dypt?")["body"]
     assert phones.ids(STRANGER) == seen_by_stranger
-
-
-def _is_journalled(caseworker: Visitor, case_id: str) -> bool:
-    listed = caseworker.get(f"/cases/{case_id}/documents")["items"]
-    return all(each["journal_sequence"] for each in listed)
 
 
 def _objection(clients: data.Users, stored: data.Stored) -> None:

@@ -15,10 +15,9 @@ from deploy.local.description import Description
 from services.chassis import clock
 from tests.browser.conftest import NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
+from tests.journeys.accounts import approved_rival
 from tests.journeys.conftest import STAFF, NewFirm
 from tests.journeys.phones import Phones
-from tests.journeys.test_main_job_api import approve, register
-from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
 PHONE = {"width": 390, "height": 844}
@@ -28,12 +27,7 @@ PRIVATE_PERSON = "010170 12345"
 @pytest.fixture
 def firm(testbed: Description, phones: Phones) -> NewFirm:
     """Register and approve a new firm."""
-    made = NewFirm.made_up()
-    with Visitor(testbed) as visitor, Visitor(testbed, "operator") as registrar:
-        register(visitor, made, phones)
-        registrar.log_in(*STAFF["registrar"])
-        approve(registrar, made)
-    return made
+    return approved_rival(testbed, phones)
 
 
 def ensure_fits(page: Page) -> None:

@@ -7,7 +7,11 @@ from __future__ import annotations
 from services.cases.case import plugins
 from services.cases.case_types import startup
 from services.cases.completion import sweeps as completion_sweeps
-from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
+from services.cases.contract.operations.housekeeping import (
+    Canary,
+    ListParked,
+    ReplayParked,
+)
 from services.cases.contract.operations.privacy import (
     ExportMine,
     FollowAuditLog,
@@ -87,6 +91,7 @@ plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners())
     "sites",
     "standard_texts",
     "surveys",
+    "updates",
     "zones",
 )
 class CasesService:

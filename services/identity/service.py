@@ -10,7 +10,11 @@ from services.chassis.transport.entrypoints import at_start
 from services.identity.accounts import reactions as accounts_reactions
 from services.identity.accounts import sweeps as accounts_sweeps
 from services.identity.api_keys import sweeps as api_keys_sweeps
-from services.identity.contract.operations.housekeeping import Canary, ListParked, ReplayParked
+from services.identity.contract.operations.housekeeping import (
+    Canary,
+    ListParked,
+    ReplayParked,
+)
 from services.identity.firms import sweeps as firms_sweeps
 from services.identity.login import sweeps as login_sweeps
 from services.identity.people.caller import ensure_stepped_up
@@ -45,6 +49,7 @@ class IdentityService:
     warn_of_expiring_keys = sweep(api_keys_sweeps.warn_of_expiring_keys, every=600)
     erase_due = sweep(accounts_sweeps.erase_due, every=60)
     deactivate_inactive = sweep(accounts_sweeps.deactivate_inactive, every=3600)
+    publish_marked_people = sweep(accounts_sweeps.publish_marked_people, every=3600)
     look_up_waiting = pump(firms_sweeps.look_up_waiting, every=5)
     publish_marked_firms = at_start(firms_sweeps.publish_marked_firms)
     remind_firms = sweep(firms_sweeps.remind_firms, every=600)
@@ -54,3 +59,4 @@ class IdentityService:
 
     on_address_bounced = listen(accounts_reactions.on_address_bounced)
     on_contact_point_changed = listen(accounts_reactions.on_contact_point_changed)
+    on_roster_changed = listen(accounts_reactions.on_roster_changed)

@@ -33,6 +33,7 @@ from services.notify.notifications.reactions import (
     identity,
     mentions,
     opinions,
+    people,
 )
 from services.notify.on_call import sweeps as on_call_sweeps
 from services.notify.privacy.personal_data import RECORDS
@@ -54,6 +55,7 @@ paging.register(IncidentPaging())
     "manual",
     "news",
     "on_call",
+    "privacy",
     "problem_reports",
     "publishing",
     "seminars",
@@ -80,8 +82,8 @@ class NotifyService:
     on_session_ended = listen(identity.on_session_ended, ahead=True)
     on_firm_link_issued = listen(identity.on_firm_link_issued)
     on_invitation_sent = listen(identity.on_invitation_sent)
-    on_person_changed = listen(identity.on_person_changed)
-    on_person_erased = listen(identity.on_person_erased)
+    on_person_changed = listen(people.on_person_changed)
+    on_person_erased = listen(people.on_person_erased)
     on_utility_configured = listen(identity.on_utility_configured)
     on_practice_erased = listen(identity.on_practice_erased)
     on_api_key_created = listen(identity.on_api_key_created)
@@ -96,6 +98,7 @@ class NotifyService:
     on_firm_suspended = listen(firms.on_firm_suspended)
     on_suspension_lifted = listen(firms.on_suspension_lifted)
     on_firm_changed = listen(firms.on_firm_changed)
+    on_firm_address_replaced = listen(firms.on_firm_address_replaced)
     on_firm_merged = listen(firms.on_firm_merged)
     on_firm_name_decided = listen(firms.on_firm_name_decided)
     on_firm_professions_decided = listen(firms.on_firm_professions_decided)

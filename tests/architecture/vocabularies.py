@@ -86,6 +86,7 @@ from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
 from services.chassis.messages import Kind
 from services.chassis.messages.as_built import PermitAspect
 from services.chassis.messages.diagnosis import CheckState
+from services.chassis.messages.holdings import HoldingKind
 from services.chassis.messages.modules import MODULES
 from services.chassis.messages.wording import TextRole
 from services.documents.catalogue import kinds
@@ -183,6 +184,8 @@ NOTED = frozenset(
         "settle_question",
         "settle_unlinked_appeal",
         "take_back_file",
+        "lose_contact",
+        "pass_on",
         "take_contact",
         "transfer",
         "unassign",
@@ -365,6 +368,9 @@ CLOSED: dict[str, frozenset[str]] = {
     "report.heading.": frozenset(tables.GROUPS),
     "report.measure.": frozenset({*tables.MEASURES, sections.IN_TIME}),
     "report.section.": frozenset(each.name for each in chain(*sections.CHAPTERS.values())),
+    "removal.kind.": frozenset(get_args(HoldingKind)),
+    "removal.then.": frozenset(get_args(HoldingKind))
+    - {"case", "order", "sign_up", "zone", "api_key", "webhook", "screen", "membership"},
     "reporter.": of_field(Reporter, "role"),
     "role.": frozenset({*get_args(FirmRole), *get_args(StaffRole)}),
     "sent_message.": frozenset(messages()) - RECORDED,

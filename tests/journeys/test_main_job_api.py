@@ -58,10 +58,8 @@ def test_firm_registers_applies_answers_and_gets_its_decision(
     assert submitted["status"] in ("submitted", "received")
 
 
-def register(visitor: Visitor, firm: NewFirm, phones: Phones, post: str = "") -> None:
-    """Register the firm and verify phone and email. `post` is the firm's own email address."""
-    seen = phones.ids(firm.email)
-    body = {
+def registration_of(firm: NewFirm, post: str = "") -> dict[str, Any]:
+    return {
         "orgnr": firm.orgnr,
         "firm": {
             "name": f"Nyrør {firm.orgnr} AS",
@@ -78,6 +76,12 @@ def register(visitor: Visitor, firm: NewFirm, phones: Phones, post: str = "") ->
             "language": "nb",
         },
     }
+
+
+def register(visitor: Visitor, firm: NewFirm, phones: Phones, post: str = "") -> None:
+    """Register the firm and verify phone and email. `post` is the firm's own email address."""
+    seen = phones.ids(firm.email)
+    body = registration_of(firm, post)
     with phones.code_to(firm.mobile) as code:
         registration = visitor.post("/registrations", body)["registration_id"]
     proven = visitor.post(f"/registrations/{registration}/mobile", {"code": code()})

@@ -5,12 +5,14 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Request, Response
 
+from gateway.features.accounts.removal import removal_page, revoke
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller
 from gateway.ui.forms import Handler, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from services.chassis.messages import Request as ServiceRequest
 from services.identity.contract.operations import invitations, staff, users
+from services.identity.contract.operations.housekeeping import ListHoldings
 from services.identity.contract.types.users import StaffRow, UserRow
 
 Operations = Mapping[str, type[ServiceRequest[Any]]]
@@ -68,12 +70,28 @@ def add_member_forms(
         await _perform(request, caller, _find(INVITATIONS, what))
         return redirect(f"{at.format(**request.path_params)}#invitasjoner")
 
+    @router.get(f"{at}/{{person_id}}/fjern")
+    async def show_removal(
+        request: Request, caller: Annotated[Caller, access], person_id: str
+    ) -> Response:
+        return await removal_page(request, caller, person_id)
+
+    @router.post(f"{at}/{{person_id}}/fjern")
+    @on_refusal(show_removal)
+    async def remove_member(
+        request: Request, caller: Annotated[Caller, access], person_id: str
+    ) -> Response:
+        """Revoke first, because the page that lists the keys is gone after the removal."""
+        await revoke(request, caller, person_id, await read_form(request))
+        await _perform(request, caller, changes["fjern"])
+        return redirect(after["fjern"])
+
     @router.post(f"{at}/{{person_id}}/{{what}}")
     @on_refusal(show_one)
     async def change_member(
         request: Request, caller: Annotated[Caller, access], person_id: str, what: str
     ) -> Response:
-        """Apply one of `changes` to a member, such as new roles, a lock or removal."""
+        """Apply one of `changes` to a member, such as new roles or a lock."""
         await _perform(request, caller, _find(changes, what))
         page_of_person = f"{at.format(**request.path_params)}/{person_id}"
         return redirect(after.get(what, f"{page_of_person}?gjort=1"))
@@ -90,8 +108,19 @@ async def member_page(
     if not found:
         raise PageNotFound
     done = "gjort" in request.query_params
+    held = []
+    if caller.actor.firm_id:
+        held = (await caller.call(ListHoldings(person_id=found[0].person_id))).items
+    elsewhere = [each.label for each in held if each.kind.endswith("membership")]
     return await page(
-        request, caller, "shared/member.html", user=found[0], at=at, roles=roles, done=done
+        request,
+        caller,
+        "shared/member.html",
+        user=found[0],
+        at=at,
+        roles=roles,
+        done=done,
+        elsewhere=elsewhere,
     )
 
 
@@ -109,7 +138,8 @@ async def _perform(request: Request, caller: Caller, operation: type[ServiceRequ
         "firm_id": caller.actor.firm_id,
         "roles": form.all("roles"),
         "language": form.text("language", "nb"),
-        **form.texts("email", "checked"),
+        **form.texts("email", "checked", "successor_id"),
+        "also_at": form.all("also_at"),
         **request.path_params,
     }
     given = {name: value for name, value in values.items() if name in operation.model_fields}

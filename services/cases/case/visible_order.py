@@ -95,6 +95,8 @@ class VisibleOrder:
             number=row.number,
             case=CaseLink(case_id=row.case_id, number=row.case_number),
             firm=row.firm,
+            firm_suspended=self.work.actor.audience == "operator"
+            and row.firm_status == "suspended",
             contact=row.contact,
             kind=row.kind,
             kind_title=order_kinds()[row.kind].label,

@@ -5,13 +5,14 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from sqlalchemy import delete, or_, select
-from sqlalchemy.dialects.postgresql import array, insert
+from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.dialogue import Side
 from services.cases.contract.types.parties import PersonRef
-from services.cases.model import Case, KnownPerson, MessageNotice
+from services.cases.model import Case, MessageNotice
+from services.cases.store import identity
 from services.chassis.messages import Actor
 
 DEBOUNCE = timedelta(seconds=60)
@@ -59,13 +60,4 @@ def list_colleagues(session: Session, actor: Actor) -> list[PersonRef]:
 
 def list_readers(session: Session, utility: str) -> list[PersonRef]:
     """Return the utility's active staff who may read cases, sorted by name."""
-    found = session.execute(
-        select(KnownPerson.person_id, KnownPerson.name)
-        .where(
-            KnownPerson.active,
-            KnownPerson.staff_of.contains([utility]),
-            KnownPerson.staff_roles.has_any(array(STAFF_READERS)),
-        )
-        .order_by(KnownPerson.name, KnownPerson.person_id)
-    )
-    return [PersonRef(person_id=person_id, name=name) for person_id, name in found]
+    return identity.list_staff(session, utility, *STAFF_READERS)

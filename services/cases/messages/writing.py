@@ -60,11 +60,11 @@ def actor_for_email(work: Work, case_id: str, person_id: str) -> Actor | None:
     session = work.session
     case = cases.lock_for_event(session, case_id, work.actor.utility)
     person = session.get(KnownPerson, person_id)
-    if case is None or person is None or not person.active:
+    if case is None or person is None:
         return None
     firm, since = case.firm, work.now - EMAIL_LIMIT_WINDOW
     if (
-        f"{firm.firm_id}@{case.utility}" not in person.works_for
+        not person.writes_for(case.utility, firm.firm_id)
         or identity.is_firm_stopped(session, firm.firm_id, case.utility)
         or dialogue.count_mailed(session, case_id, person_id, since) >= MAX_EMAILED_MESSAGES
     ):

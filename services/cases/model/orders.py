@@ -14,6 +14,7 @@ from services.cases.domain.withheld import Withheld
 from services.cases.model.base import Base, Json
 from services.cases.model.case import Case, withheld_of
 from services.cases.model.case_indexes import PLACED_LAT, PLACED_LON
+from services.cases.model.read_models import KnownFirm
 
 
 def _coordinate(sql: str, case_id: Mapped[str]) -> Mapped[float | None]:
@@ -35,7 +36,7 @@ class WorkOrder(Base):
     )
 
     id: Mapped[str] = mapped_column(primary_key=True)
-    utility: Mapped[str]
+    utility: Mapped[str] = mapped_column()
     number: Mapped[str]
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"))
     withheld: Mapped[Withheld | None] = withheld_of(case_id)
@@ -46,7 +47,13 @@ class WorkOrder(Base):
         select(Case.firm_id).where(Case.id == case_id).scalar_subquery(), expire_on_flush=False
     )
     """The firm that currently owns the case, which may differ from the firm that ordered."""
-    firm_id: Mapped[str]
+    firm_id: Mapped[str] = mapped_column()
+    firm_status: Mapped[str | None] = column_property(
+        select(KnownFirm.status)
+        .where(KnownFirm.firm_id == firm_id, KnownFirm.utility == utility)
+        .scalar_subquery(),
+        expire_on_flush=False,
+    )
     firm: Mapped[FirmRef] = mapped_column(Json(FirmRef))
     """The ordering firm with its name at the time, or the applicant once that firm has left."""
     placed_by: Mapped[FirmRef | None] = mapped_column(Json(FirmRef))

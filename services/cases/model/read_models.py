@@ -95,16 +95,22 @@ class KnownPerson(Base):
 
     person_id: Mapped[str] = mapped_column(primary_key=True)
     name: Mapped[str]
-    staff_of: Mapped[list[Any]]
-    staff_roles: Mapped[list[Any]]
+    posts: Mapped[dict[str, Any]] = mapped_column(server_default="{}")
+    """The person's staff roles, by utility."""
+    staff_of: Mapped[list[Any]] = mapped_column(server_default="[]")
+    staff_roles: Mapped[list[Any]] = mapped_column(server_default="[]")
+    """Only release 0.5 uses this and `staff_of`, while it runs beside an upgrade."""
     works_for: Mapped[list[Any]] = mapped_column(default=list)
     """The memberships, as `firm@utility`, in which the person has write access."""
     active: Mapped[bool]
     revision: Mapped[int]
 
-    def handles_cases_at(self, utility: str) -> bool:
-        """Return whether the person is an active caseworker at the utility."""
-        return self.active and utility in self.staff_of and "caseworker" in self.staff_roles
+    def is_staff(self, utility: str, *roles: str) -> bool:
+        """Return whether the person is active and has one of the roles at the utility."""
+        return self.active and not {*roles}.isdisjoint(self.posts.get(utility, ()))
+
+    def writes_for(self, utility: str, firm_id: str) -> bool:
+        return self.active and f"{firm_id}@{utility}" in self.works_for
 
 
 class KnownUtility(Base):

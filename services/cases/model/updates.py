@@ -30,3 +30,5 @@ class CaseUpdate(Base):
     """When the next batch of cases is due to be updated."""
     after: Mapped[str | None]
     """Cursor: id of the last case updated with the firm's new name."""
+    successor_id: Mapped[str] = mapped_column(server_default="")
+    """Who takes over what the person has lost."""

@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import ColumnElement, Select, Text, func, literal, or_, select
-from sqlalchemy.dialects.postgresql import array
 from sqlalchemy.orm import Session
 
 from services.cases.contract.readers import OPINION_GIVERS
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.statuses import ENDED
-from services.cases.model import Case, KnownPerson, Opinion, Unit
+from services.cases.model import Case, Opinion, Unit
+from services.cases.store import identity
 from services.cases.store.due import BATCH_SIZE
 from services.cases.store.opinions import units_of
 from services.chassis.messages import Actor
@@ -39,16 +39,7 @@ def lock_unit(session: Session, utility: str, unit_id: str) -> Unit | None:
 
 def list_eligible_staff(session: Session, utility: str) -> list[PersonRef]:
     """Return the active staff who may give an opinion, sorted by name."""
-    people = session.scalars(
-        select(KnownPerson)
-        .where(
-            KnownPerson.active,
-            KnownPerson.staff_of.contains([utility]),
-            KnownPerson.staff_roles.has_any(array(OPINION_GIVERS)),
-        )
-        .order_by(KnownPerson.name, KnownPerson.person_id)
-    )
-    return [PersonRef(person_id=person.person_id, name=person.name) for person in people]
+    return identity.list_staff(session, utility, *OPINION_GIVERS)
 
 
 def list_member_ids(session: Session, unit: Unit) -> list[str]:

@@ -24,12 +24,16 @@ from services.cases.store import access, identity
 
 
 class Consent:
-    """A case's owner and answers. Make a new one after a change."""
+    """A case's owner and answers. Make a new one after a change.
 
-    def __init__(self, case: GuardedCase) -> None:
+    With `former`, it is seen by that recipient, who has objected and has been replaced since.
+    """
+
+    def __init__(self, case: GuardedCase, former: str = "") -> None:
         self.case, self.row = case, case.row
         self.stored = store.OWNER.get(case.row)
         self.owner = self.stored or Owner()
+        self.recipient = former or self.owner.contact
 
     @property
     def subject(self) -> Subject:
@@ -66,9 +70,16 @@ class Consent:
 
     @property
     def own_answers(self) -> list[OwnerAnswerView]:
-        """The present recipient's answers, also those that no longer count."""
-        contact = self.owner.contact
-        return [each for each in self.answers if contact and each.recipient == contact]
+        """The recipient's answers, also those that no longer count."""
+        return [
+            each for each in self.answers if self.recipient and each.recipient == self.recipient
+        ]
+
+    @property
+    def former_objectors(self) -> list[str]:
+        """The replaced recipients whose last answer was an objection. They hear the outcome."""
+        last = {each.recipient: each.kind for each in self.answers if "•" not in each.recipient}
+        return [x for x, kind in last.items() if kind == "objected" and x != self.owner.contact]
 
     @property
     def is_recipient_fixed(self) -> bool:
@@ -84,11 +95,12 @@ class Consent:
 
     @property
     def may_answer(self) -> bool:
-        return self.is_open and len(self.own_answers) < rules.MAX_ANSWERS
+        is_present = self.recipient == self.owner.contact
+        return is_present and self.is_open and len(self.own_answers) < rules.MAX_ANSWERS
 
     @property
     def own_answer(self) -> OwnerAnswerView | None:
-        """The present recipient's latest answer, if it still applies."""
+        """The recipient's latest answer, if it still applies."""
         own = self.own_answers
         return own[-1] if own and not own[-1].void else None
 

@@ -39,33 +39,38 @@ def can_reach(contact: str) -> bool:
     return "@" in contact or (bool(contact) and settings().telephony != "none")
 
 
-def send(case: LockedCase, news: OwnerNews, *, by: Actor | None = None) -> None:
-    """Send a link to the present recipient, if reachable. By default the portal sends it."""
-    row, work, consent = case.row, case.work, Consent(case)
-    owner, by = consent.owner, by or Actor.system("cases", row.utility)
-    if not can_reach(owner.contact) or not identity.uses(work.session, row.utility, "owner_links"):
+def send(case: LockedCase, news: OwnerNews, *, by: Actor | None = None, former: str = "") -> None:
+    """Send a link to the present recipient, or to a former objector, if reachable.
+
+    By default the portal sends it.
+    """
+    row, work, consent = case.row, case.work, Consent(case, former)
+    owner, to, by = consent.owner, consent.recipient, by or Actor.system("cases", row.utility)
+    if not can_reach(to) or not identity.uses(work.session, row.utility, "owner_links"):
         return
     secret, expires_at = secrets.token_hex(16), work.now + rules.LINK_LIFETIME
-    OWNER.set(row, owner.model_copy(update={"sent_at": work.now}))
+    if not former:
+        OWNER.set(row, owner.model_copy(update={"sent_at": work.now}))
     work.session.add(
         OwnerLink(
             secret_hash=hash_of(secret),
             utility=row.utility,
             case_id=row.id,
-            generation=owner.generation,
+            generation="" if former else owner.generation,
+            recipient=to,
             expires_at=expires_at,
             firm_id=by.firm_id or None,
         )
     )
     unread = row.firm_news_at, row.utility_news_at
-    case.note("send_owner_link", {"via": rules.masked(owner.contact)}, actor=by)
+    case.note("send_owner_link", {"via": rules.masked(to)}, actor=by)
     row.firm_news_at, row.utility_news_at = unread  # a link does not change the application
     may_confirm = owner.must_confirm and consent.may_answer
     is_confirmed = consent.own_answer is not None and consent.own_answer.kind == "confirmed"
     case.emit(
         OwnerLinkIssued,
         actor=by,
-        recipient=owner.contact,
+        recipient=to,
         sealed=seal(secret),
         expires_at=expires_at,
         asks=may_confirm and not is_confirmed and news == "handling",

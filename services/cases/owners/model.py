@@ -21,6 +21,8 @@ class OwnerLink(Base):
     utility: Mapped[str]
     case_id: Mapped[str]
     generation: Mapped[str]
+    recipient: Mapped[str] = mapped_column(server_default="")
+    """Where it was sent. Empty if release 0.5 sent it."""
     expires_at: Mapped[datetime]
     firm_id: Mapped[str | None]
     """The firm that asked for it; None if staff or the portal sent it."""

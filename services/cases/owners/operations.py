@@ -62,21 +62,20 @@ def send_owner_signature(request: SendOwnerSignature, work: Work) -> CaseView:
 
 
 def get_owner_page(request: GetOwnerPage, work: Work) -> OwnerPage:
-    case = _open(work, request.secret)
-    contact = Consent(case).owner.contact
+    case, consent = _open(work, request.secret)
+    contact = consent.recipient
     reader = Actor(
         utility=case.row.utility,
         user_id=links.hash_of(f"{case.row.id} {contact}")[:32],
         name=f"Eierens lenke ({rules.masked(contact)})",
     )
     record_case_read(replace(work, actor=reader), case.row.id)
-    return page_of(case)
+    return page_of(case, consent)
 
 
 def answer_as_owner(request: AnswerAsOwner, work: Work) -> Nothing:
     """Add an answer; the owner can give another until the decision. Raises ActionNotOpen."""
-    case = _open(work, request.secret)
-    consent = Consent(case)
+    case, consent = _open(work, request.secret)
     if request.confirms and consent.own_answer and consent.own_answer.kind == "confirmed":
         return Nothing()
     if not consent.may_answer or (request.confirms and not consent.owner.must_confirm):
@@ -99,20 +98,23 @@ def _ensure_allowed(case: LockedCase, action: OwnerAction) -> None:
         raise ActionNotOpen(action="ask_owner", status=case.row.status, reason="status")
 
 
-def _open(work: Work, secret: str) -> LockedCase:
+def _open(work: Work, secret: str) -> tuple[LockedCase, Consent]:
     """Lock the link's case for an anonymous actor, ignoring any session on the device."""
     secret = secret.rstrip(".,;:!?)]>»\"'")  # some apps link the end of the sentence too
     link = work.session.get(OwnerLink, links.hash_of(secret))
     if link is None or link.expires_at <= work.now:
         raise OwnerLinkInvalid
     row = cases.lock_for_event(work.session, link.case_id, link.utility)
-    owner = store.OWNER.get(row) if row else None
-    if row is None or owner is None or owner.generation != link.generation:
-        raise OwnerLinkInvalid
-    if not identity.uses(work.session, link.utility, "owner_links"):
+    if row is None or not identity.uses(work.session, link.utility, "owner_links"):
         raise OwnerLinkInvalid
     work.actor = Actor(utility=link.utility)
-    return LockedCase(work, row)
+    case = LockedCase(work, row)
+    consent = Consent(case)
+    if link.recipient in consent.former_objectors:
+        return case, Consent(case, link.recipient)
+    if consent.owner.generation != link.generation:
+        raise OwnerLinkInvalid
+    return case, consent
 
 
 def _record(

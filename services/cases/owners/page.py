@@ -27,9 +27,9 @@ from services.cases.store import cases
 _LOST: dict[str, AppealResult] = {"uphold_decision": "upheld", "reject_appeal": "rejected"}
 
 
-def page_of(case: VisibleCase) -> OwnerPage:
+def page_of(case: VisibleCase, consent: Consent) -> OwnerPage:
     """Build the page, without the text that is shielded from the parties."""
-    row, consent, terms = case.row, Consent(case), TERMS.get(case.row)
+    row, terms = case.row, TERMS.get(case.row)
     form = (row.withheld or Withheld()).form(row.form)
     described = str(form.get("description", ""))
     page = OwnerPage(

@@ -46,12 +46,17 @@ class Owners(Plugin):
             OWNER.set(row, Owner(must_confirm=True, contact=contact))
 
     def on_form_changed(self, case: LockedCase, before: dict[str, Any]) -> None:
-        """Follow a corrected contact, and stop writing to someone who may not be the owner."""
+        """Follow a corrected contact, and stop writing to someone who may not be the owner.
+
+        Only staff undo their own choice of who is to answer.
+        """
         row, consent = case.row, Consent(case)
         given, owner = links.contact_in(row.form), consent.owner
         is_other = _identity(case, before) != _identity(case, row.form)
         is_redirected = given != links.contact_in(before)
         if consent.stored is None or not (is_other or is_redirected):
+            return
+        if case.by_firm and owner.is_chosen_by_staff and consent.is_open:
             return
         has_objected = any(each.kind == "objected" for each in consent.own_answers)
         if is_redirected or not (owner.must_confirm and has_objected):
@@ -69,7 +74,8 @@ class Owners(Plugin):
             owner = owner.redirected(owner.contact)
             OWNER.set(row, owner.model_copy(update={"asked_about": consent.subject}))
         if news := news_in(event, case):
-            links.send(case, news)
+            for former in ("", *consent.former_objectors):
+                links.send(case, news, former=former)
         if asks:
             links.send(case, "handling")
 

@@ -45,7 +45,7 @@ class Owner(BaseModel):
     contact: str = ""
     is_chosen_by_staff: bool = False
     generation: str = Field(default_factory=new_id)
-    """Links of another generation are invalid."""
+    """Links of another generation are invalid, but a replaced objector can still read theirs."""
     asked_about: Subject | None = None
     """What the links of this generation ask about."""
     sent_at: datetime | None = None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from sqlalchemy import delete, func, or_, select
+from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from services.cases.contract.types.absences import AbsenceView
@@ -30,12 +30,6 @@ def remove(session: Session, utility: str, person_id: str) -> None:
     session.execute(
         delete(Absence).where(Absence.utility == utility, Absence.person_id == person_id)
     )
-
-
-def delete_for_person(session: Session, person_id: str) -> None:
-    """Delete every absence in which the person is the absentee or the stand-in."""
-    theirs = or_(Absence.person_id == person_id, Absence.stand_in_id == person_id)
-    session.execute(delete(Absence).where(theirs))
 
 
 def lock_unnotified(session: Session, at: datetime) -> Sequence[Absence]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import bindparam, or_, select, update
-from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy import Text, bindparam, or_, select, update
+from sqlalchemy.dialects.postgresql import ARRAY, insert
 from sqlalchemy.orm import Session
 
 from services.cases.contract.errors import ModuleOff
@@ -76,7 +76,7 @@ def upsert_person(session: Session, person_id: str, revision: int, facts: dict[s
 
 def is_staff(session: Session, person_id: str) -> bool:
     """Return whether the person has a position at any utility."""
-    return bool(session.scalar(select(KnownPerson.staff_of).filter_by(person_id=person_id)))
+    return bool(session.scalar(select(KnownPerson.posts).filter_by(person_id=person_id)))
 
 
 def upsert_utility(session: Session, utility: str, sequence: int, **facts: Any) -> None:
@@ -199,13 +199,13 @@ def list_people_of(session: Session, firm_id: str, utility: str) -> list[PersonR
 def has_left(session: Session, utility: str, person_id: str) -> bool:
     """Return whether the person is known to handle no more cases at the utility."""
     person = session.get(KnownPerson, person_id)
-    return person is not None and not person.handles_cases_at(utility)
+    return person is not None and not person.is_staff(utility, "caseworker")
 
 
 def find_caseworker(session: Session, utility: str, person_id: str | None) -> PersonRef | None:
     """Return the person if they currently handle cases at the utility, else None."""
     person = session.get(KnownPerson, person_id) if person_id else None
-    if person is None or not person.handles_cases_at(utility):
+    if person is None or not person.is_staff(utility, "caseworker"):
         return None
     return PersonRef(person_id=person.person_id, name=person.name)
 
@@ -214,15 +214,16 @@ _STAFF = (
     select(KnownPerson.person_id, KnownPerson.name)
     .where(
         KnownPerson.active,
-        KnownPerson.staff_of.contains(bindparam("utilities", type_=KnownPerson.staff_of.type)),
-        KnownPerson.staff_roles.contains(bindparam("roles", type_=KnownPerson.staff_roles.type)),
+        KnownPerson.posts[bindparam("utility", type_=Text)].has_any(
+            bindparam("roles", type_=ARRAY(Text))
+        ),
     )
     .order_by(KnownPerson.name, KnownPerson.person_id)
     .execution_options(**PLANNED)
 )
 
 
-def list_staff(session: Session, utility: str, role: str) -> list[PersonRef]:
-    """Return the active staff who have the role at the utility, sorted by name."""
-    people = session.execute(_STAFF, {"utilities": [utility], "roles": [role]})
+def list_staff(session: Session, utility: str, *roles: str) -> list[PersonRef]:
+    """Return the active staff who have one of the roles at the utility, sorted by name."""
+    people = session.execute(_STAFF, {"utility": utility, "roles": list(roles)})
     return [PersonRef(person_id=person_id, name=name) for person_id, name in people]

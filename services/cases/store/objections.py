@@ -46,6 +46,9 @@ SELECT c.id, o.* FROM "case" c, LATERAL (
         WHERE case_id = c.id AND c.status = ANY(%(being_handled)s) AND action = 'supplement'
             AND coalesce(facts ->> 'letter', '0') = '0'
         ORDER BY sequence DESC LIMIT %(max_messages)s)
+    UNION ALL
+    SELECT 'firm_suspended', firm_id, name, NULL, '', NULL, 0 FROM known_firm
+    WHERE firm_id = c.firm_id AND utility = c.utility AND status = 'suspended'
     {plugins}
 ) o
 WHERE c.id = ANY(%(case_ids)s) AND c.status <> ALL(%(ended)s)

@@ -1,9 +1,9 @@
-"""Update cases in small batches after a firm or a caseworker has changed.
+"""Update cases in small batches after a firm or a person has changed.
 
 A rename changes one row of `known_firm` or `known_person`, and open cases show it immediately.
 Per-case writes happen here in short transactions, so that no request waits for all of them: storing
 the new name for search and history, moving a merged firm's cases to its successor's lists, and
-returning a departed caseworker's cases to the queue.
+releasing the cases and orders of a person who has lost the right to them.
 
 The first batch runs with the change itself, then at most ten cases a second (1,000 cases in two
 minutes, 50,000 in an hour and a half), or one a second under continuous load. A higher rate would
@@ -21,11 +21,11 @@ from datetime import timedelta
 from functools import partial
 
 from services.cases.case.locked import LockedCase
-from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.events.parties import FirmReplaced
 from services.cases.model import Case, CaseParty, CaseUpdate, KnownFirm
 from services.cases.model.updates import Changed
 from services.cases.store import cases, identity, parties, previous_firms
+from services.cases.updates.release import Release
 from services.cases.updates.store import updates
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
@@ -35,9 +35,13 @@ FINAL_PASS_DELAY = timedelta(minutes=10)
 """Delay before the final pass; longer than a service token, which may carry the old name."""
 
 
-def begin(work: Work, changed: Changed, subject_id: str, utility: str = "") -> None:
+def begin(
+    work: Work, changed: Changed, subject_id: str, utility: str = "", *, successor_id: str = ""
+) -> None:
     """Update the first batch of cases now, and leave the rest to the periodic task."""
-    _continue(work, updates.schedule(work.session, changed, subject_id, utility, work.now))
+    update = updates.schedule(work.session, changed, subject_id, utility, work.now)
+    update.successor_id = successor_id or update.successor_id
+    _continue(work, update)
     work.after_commit.append(partial(wake, "update_cases", 1))
 
 
@@ -55,9 +59,12 @@ def _continue(work: Work, update: CaseUpdate) -> int:
         rows = cases.lock_skipping_locked(work.session, found)
         _apply_firm_change(work, firm, rows)
     else:
-        found = updates.find_of_caseworker_who_left(work.session, update.subject_id)
+        release = Release(work, update.subject_id, update.successor_id)
+        release.duties()
+        found = release.next_cases()
         rows = cases.lock_skipping_locked(work.session, found)
-        _unassign(work, rows)
+        for row in rows:
+            release.case(_by_system(work, row))
     if found or update.after:
         update.next_at, update.after = work.now, found[-1] if found else None
     elif work.now < update.since + FINAL_PASS_DELAY:
@@ -88,15 +95,6 @@ def _move_party(work: Work, party: CaseParty, firm: KnownFirm) -> None:
     case = _by_system(work, row)
     case.note("firm_merged", {"from": firm.name, "to": into.model_dump()})
     case.emit(FirmReplaced, before=firm.ref, why="merged")
-
-
-def _unassign(work: Work, rows: Sequence[Case]) -> None:
-    """Remove the caseworker from the cases, returning them to the queue."""
-    for row in rows:
-        case, caseworker = _by_system(work, row), row.caseworker
-        case.row.caseworker = None
-        case.note("unassign", {"caseworker": caseworker.name if caseworker else ""})
-        case.emit(CaseAssigned)
 
 
 def _by_system(work: Work, row: Case) -> LockedCase:

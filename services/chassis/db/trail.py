@@ -196,3 +196,10 @@ def ids_of(chains: Sequence[str], *kinds: str) -> dict[str, str]:
     """Map each audit log subject (`kind:id`) of the given kinds to its object's id."""
     parted = {chain: chain.partition(":") for chain in chains}
     return {chain: id for chain, (kind, _, id) in parted.items() if kind in kinds}
+
+
+def ids_acted_on(session: Session, person_id: str, *tags: str) -> set[str]:
+    """Return the ids of the objects on which the person has an entry with one of the tags."""
+    theirs = Audit.actor["user_id"].astext
+    chains = select(Audit.chain).where(theirs == person_id, theirs != "", Audit.tag.in_(tags))
+    return {chain.partition(":")[2] for chain in session.scalars(chains)}

@@ -64,6 +64,8 @@ class DocumentRejected(DocumentEvent):
 
     unaudited: ClassVar[frozenset[str]] = _UNSENT
     uploader_id: str = ""
+    firm_id: str = ""
+    """The uploader's firm; empty in events of earlier releases."""
     reason: RejectionReason
     direction: Direction = "incoming"
     """`incoming` if a firm uploaded the file.

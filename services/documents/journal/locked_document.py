@@ -142,6 +142,7 @@ class LockedDocument:
             reason=reason,
             direction="incoming" if row.firm_id else "outgoing",
             uploader_id=row.uploader_id,
+            firm_id=row.firm_id or "",
         )
         self._emit("rejected", rejected)
         if is_incident(row.case_id):

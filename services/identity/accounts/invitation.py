@@ -19,6 +19,8 @@ from services.identity.contract.types.invitations import InvitationRow, Joined
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Invitation, Person
 from services.identity.people.access_changes import MembershipEditor
+from services.identity.people.account import Account
+from services.identity.people.store.personal_data import utility_of
 from services.identity.people.views import warnings_of
 from services.identity.store import (
     firms,
@@ -45,6 +47,8 @@ def create_invitation(
     for replaced in invitations.withdraw_to(work.session, email, firm_id, utility, work.now):
         work.emit(InvitationWithdrawn(invitation_id=replaced))
     account = people.find_by_email(work.session, email)
+    if account and account.deactivated_at and not utility_of(work.session, account.person_id):
+        Account(work, account).reactivate()  # it has no administrator who could unlock it
     invitation = Invitation(
         invitation_id=ids.new_id(),
         utility=utility,

@@ -7,6 +7,7 @@ from services.identity.firms.store import addresses
 from services.identity.people.views import utility_configured
 from services.identity.store import invitations, utilities
 from services.notify.contract.events.contacts import AddressBounced, ContactPointChanged
+from services.notify.contract.events.on_call import OnCallChanged
 
 
 def on_address_bounced(event: AddressBounced, work: Work) -> None:
@@ -30,3 +31,10 @@ def on_contact_point_changed(event: ContactPointChanged, work: Work) -> None:
         return
     utility.chosen_duty_phone = event.phone
     work.emit(utility_configured(utility), utility=utility.utility)
+
+
+def on_roster_changed(event: OnCallChanged, work: Work) -> None:
+    """Store who has shifts. They work by phone, so their accounts may look unused."""
+    utility = utilities.find(work.session, event.utility_id, lock=True)
+    if utility is not None and utility.on_call_revision < event.revision:
+        utility.on_call, utility.on_call_revision = event.people, event.revision

@@ -16,14 +16,27 @@ class WrongLogin(Refusal):
 
 
 class BlockedByFirm(Refusal):
-    """The user's firm has locked them out. Raised only once the user is authenticated."""
+    """The user is locked out of their firm. Raised only once the user is authenticated."""
+
+    kind = "forbidden"
+    keeps = True
+
+
+class LockedByUtility(Refusal):
+    """The utility has locked the user out of the firm, and only the utility can change that."""
+
+    kind = "forbidden"
+
+
+class AccountDeactivated(Refusal):
+    """The account was deactivated for inactivity. Raised only once the user is authenticated."""
 
     kind = "forbidden"
     keeps = True
 
 
 class LoginNotAllowed(Refusal):
-    """The user is authenticated, but deactivated or without access to the portal by this method."""
+    """The user is authenticated, but has no access to the portal by this method."""
 
     kind = "forbidden"
     keeps = True

@@ -113,7 +113,6 @@ def deprovision(work: Work, account: ProviderAccount, why: Literal["no_role", "g
     _end_sessions(work, account, "locked")
     leaver = Account(work, people.get(work.session, account.person_id))
     leaver.end_derived_access(Acting(account.utility))
-    leaver.withdraw_invitations(account.utility)
     leaver.publish(account.utility)
     ended = ProviderAccessEnded(person_id=account.person_id, issuer=account.issuer, why=why)
     work.emit(ended, utility=account.utility)
@@ -209,8 +208,6 @@ def _update(work: Work, person: Person, link: ProviderLink) -> None:
         link.utility
     ) != link.roles:
         people.join_staff(work.session, person.person_id, link.utility, link.roles)
-        if "administrator" not in link.roles:
-            Account(work, person).withdraw_invitations(link.utility)
         Account(work, person).publish(link.utility)
 
 

@@ -34,12 +34,15 @@ def send_reset_links(work: Work) -> int:
     """Email links for queued password reset requests; return the number of requests processed.
 
     Skips unknown and rate-limited addresses. A repeat within a minute is also skipped, since it
-    would invalidate the link that was just sent.
+    would invalidate the link that was just sent. A deactivated user needs the password to be told
+    at login how to return.
     """
     requests = resets.take_requests(work.session)
     for request in requests:
         person = people.find_by_email(work.session, request.email)
-        if person is None or not may_use_portal(work, person, request.portal):
+        if not person or not (
+            person.deactivated_at or may_use_portal(work, person, request.portal)
+        ):
             continue
         if not resets.has_new_link(work.session, person.person_id, work.now):
             _send_reset_link(work, request, person)

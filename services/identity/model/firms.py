@@ -49,6 +49,9 @@ class Utility(Base):
     Like the other `chosen_` columns, it overrides the configured value.
     """
     chosen_two_factor: Mapped[dict[str, Any] | None]
+    on_call: Mapped[list[str]] = mapped_column(server_default="[]")
+    """The ids of the people with present or coming shifts, copied from notify's events."""
+    on_call_revision: Mapped[int] = mapped_column(server_default="0")
     chosen_inactivity: Mapped[dict[str, Any] | None]
     """Inactivity periods set in the portal; None means the defaults from the settings."""
     chosen_remember_days: Mapped[int | None]
@@ -156,6 +159,8 @@ class AddressChange(Base):
     purpose: Mapped[AddressPurpose] = mapped_column(primary_key=True)
     email: Mapped[str]
     token_hash: Mapped[str]
+    asked_by: Mapped[str] = mapped_column(server_default="")
+    """The id of the administrator with whose role the link ends."""
     asked_at: Mapped[datetime]
     expires_at: Mapped[datetime]
 

@@ -50,6 +50,8 @@ class Person(Base):
     erased_at: Mapped[datetime | None]
     introduced: Mapped[list[Portal]]
     """Portals whose introductory tour the user has completed or skipped."""
+    needs_publishing: Mapped[bool] = mapped_column(server_default="false")
+    """Set by a migration, so that the next start publishes the person again."""
 
 
 class Membership(Base):
@@ -64,6 +66,8 @@ class Membership(Base):
     roles: Mapped[list[FirmRole]]
     locked_at: Mapped[datetime | None]
     """When the user was locked out of the firm; None if they are not locked."""
+    locked_by_utility: Mapped[bool] = mapped_column(server_default="false")
+    """Whether the utility set the lock, which the firm then cannot lift."""
 
 
 class Staff(Base):

@@ -5,15 +5,21 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, Generic, Literal, TypeVar
 
+from services.cases.contract.readers import FIRM_WRITERS
 from services.chassis.db.work import Work
-from services.chassis.messages import RoleMissing
-from services.identity.contract.errors import LastAdministrator
-from services.identity.contract.events.standing import StandingChange, StandingChanged
+from services.chassis.messages import FieldError, InvalidRequest, RoleMissing
+from services.identity.contract.errors import LastAdministrator, LockedByUtility
+from services.identity.contract.events.standing import (
+    StandingChange,
+    StandingChanged,
+    SuccessorChosen,
+)
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.account import Account
+from services.identity.people.rights import rights_of
 from services.identity.people.rules.acting import Acting
-from services.identity.store import staff, users, utilities
+from services.identity.store import people, staff, users, utilities
 from services.identity.store.staff import StaffMember
 from services.identity.store.users import FirmUser
 
@@ -45,43 +51,51 @@ class MembershipEditor(Generic[P]):
             return
         self.row.roles = wanted
         self._ensure_administered(before)
-        if self._administers(before) and not self._administers(wanted):
-            self._withdraw_invitations()
         self.publish("roles")
 
-    def lock(self, *, may_be_last: bool = False) -> None:
+    def lock(self) -> None:
         """Lock the membership and immediately end the person's access.
 
-        Raises LastAdministrator unless `may_be_last` is set.
+        Raises LastAdministrator, unless the utility locks a firm's user.
         """
-        if self.row.locked_at is not None:
+        row = self.row
+        by_utility = self.firm is not None and self.work.actor.audience != "contractor"
+        if isinstance(row, Membership) and by_utility and not row.locked_by_utility:
+            row.locked_by_utility = True  # also on top of the firm's own lock
+        elif row.locked_at is not None:
             return
-        before = list(self.row.roles)
-        self.row.locked_at = self.work.now
-        if not may_be_last:
-            self._ensure_administered(before)
+        row.locked_at = self.work.now
+        if not by_utility:
+            self._ensure_administered(list(row.roles))
         self._revoke_access()
         self.publish("locked")
 
     def unlock(self) -> None:
-        """Unlock the membership, and reactivate an account deactivated for inactivity."""
-        person = self.person
-        if self.row.locked_at is None and person.deactivated_at is None:
+        """Unlock the membership, and reactivate an account deactivated for inactivity.
+
+        Raises LockedByUtility.
+        """
+        if self.row.locked_at is None and self.person.deactivated_at is None:
             return
+        self._ensure_lock_is_own()
         self.row.locked_at = None
-        person.active = person.erased_at is None
-        person.deactivated_at = person.warned_at = None
-        person.seen_at = self.work.now
+        if isinstance(self.row, Membership):
+            self.row.locked_by_utility = False
+        Account(self.work, self.person).reactivate()
         self.publish("unlocked")
 
-    def end(self, how: Literal["removed", "left"]) -> None:
-        """Delete the membership, end the person's sessions and notify them.
+    def end(self, how: Literal["removed", "left"], successor_id: str = "") -> None:
+        """Delete the membership, end the person's sessions and notify them and any successor.
 
-        Raises LastAdministrator.
+        Raises LastAdministrator, LockedByUtility, and InvalidRequest for a successor without the
+        right to take over.
         """
+        self._ensure_lock_is_own()
         self.delete()
         self._revoke_access()
-        self.publish(how)
+        if successor_id:
+            self._notify_successor(successor_id)
+        self.publish(how, successor_id)
 
     def delete(self) -> None:
         """Delete the membership without notifications. The caller must end the access.
@@ -92,17 +106,35 @@ class MembershipEditor(Generic[P]):
         self.work.session.delete(self.row)
         self._ensure_administered(before)
 
-    def publish(self, what: StandingChange) -> None:
+    def publish(self, what: StandingChange, successor_id: str = "") -> None:
         """Notify the person of the change and publish their updated memberships."""
-        account, utility = Account(self.work, self.person), self.row.utility
-        account.notify_owner(
-            StandingChanged,
-            what=what,
-            firm_id=self.firm.firm_id if self.firm else "",
-            place=self.firm.name if self.firm else utilities.get(self.work.session, utility).name,
-            roles=list(self.row.roles),
-        )
-        account.publish(utility)
+        account = Account(self.work, self.person)
+        facts = {"what": what, "roles": list(self.row.roles), **self._place}
+        account.notify_owner(StandingChanged, **facts)
+        account.publish(self.row.utility, successor_id)
+
+    @property
+    def _place(self) -> dict[str, Any]:
+        utility = self.row.utility
+        name = self.firm.name if self.firm else utilities.get(self.work.session, utility).name
+        return {"utility": utility, "firm_id": self._acting.firm_id, "place": name}
+
+    @property
+    def _acting(self) -> Acting:
+        return Acting(self.row.utility, self.firm.firm_id if self.firm else "")
+
+    def _ensure_lock_is_own(self) -> None:
+        """Refuse a firm the utility's lock. A removal would lift it too, by a new invitation."""
+        is_utilitys = isinstance(self.row, Membership) and self.row.locked_by_utility
+        if is_utilitys and self.work.actor.audience == "contractor":
+            raise LockedByUtility
+
+    def _notify_successor(self, successor_id: str) -> None:
+        needed = {*FIRM_WRITERS} if self.firm else {"caseworker"}
+        if needed.isdisjoint(rights_of(self.work.session, successor_id).get(self._acting, ())):
+            raise InvalidRequest(errors=[FieldError(field="successor_id", code="not_a_successor")])
+        successor = Account(self.work, people.get(self.work.session, successor_id))
+        successor.notify_owner(SuccessorChosen, name=self.person.name, **self._place)
 
     def _administers(self, roles: Iterable[str]) -> bool:
         return ("firm_admin" if self.firm else "administrator") in roles
@@ -125,32 +157,29 @@ class MembershipEditor(Generic[P]):
             raise LastAdministrator
 
     def _revoke_access(self) -> None:
-        membership = Acting(self.row.utility, self.firm.firm_id if self.firm else "")
-        Account(self.work, self.person).end_access("locked", membership=membership)
-        self._withdraw_invitations()
-
-    def _withdraw_invitations(self) -> None:
-        firm_id = self.firm.firm_id if self.firm else None
-        Account(self.work, self.person).withdraw_invitations(self.row.utility, firm_id)
+        Account(self.work, self.person).end_access("locked", membership=self._acting)
 
 
-def edit_firm_membership(work: Work, person_id: str, firm_id: str) -> MembershipEditor[FirmUser]:
+def edit_firm_membership(
+    work: Work, person_id: str, firm_id: str, utility: str = ""
+) -> MembershipEditor[FirmUser]:
     """Lock a user's firm membership for editing by a firm or utility administrator.
 
     Changes within a firm are serialised and the caller's role is rechecked under the lock, so an
-    administrator who was just removed cannot remove anyone. Raises UserNotFound.
+    administrator who was just removed cannot remove anyone. A firm's administrator may name another
+    `utility` where they have that role. Raises RoleMissing, UserNotFound.
     """
-    actor = work.actor
-    if actor.audience == "contractor":
-        firm_id = actor.firm_id
-    users.lock_administration(work.session, f"{firm_id}@{actor.utility}")
-    if actor.audience == "contractor" and actor.user_id not in users.administrators(
-        work.session, firm_id, actor.utility
+    actor, utility = work.actor, utility or work.actor.utility
+    by_firm = actor.audience == "contractor"
+    firm_id = actor.firm_id if by_firm else firm_id
+    users.lock_administration(work.session, f"{firm_id}@{utility}")
+    if not (
+        actor.user_id in users.administrators(work.session, firm_id, utility)
+        if by_firm
+        else utility == actor.utility
     ):
         raise RoleMissing
-    return MembershipEditor(
-        work, users.lock_member(work.session, person_id, firm_id, actor.utility)
-    )
+    return MembershipEditor(work, users.lock_member(work.session, person_id, firm_id, utility))
 
 
 def edit_staff_position(work: Work, person_id: str) -> MembershipEditor[StaffMember]:

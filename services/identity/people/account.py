@@ -10,7 +10,6 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Event
 from services.identity.catalogue.common_passwords import is_common
 from services.identity.contract.events.factors import FactorChange, FactorChanged, PasswordChanged
-from services.identity.contract.events.invitations import InvitationWithdrawn
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
 from services.identity.contract.events.secrets import MobileEnrolled
@@ -30,10 +29,11 @@ from services.identity.login.store import (
 )
 from services.identity.model.people import Person
 from services.identity.model.practice import Practice
+from services.identity.people import rights
 from services.identity.people.rules.acting import Acting
 from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.people.store import personal_data
-from services.identity.store import calendars, hashing, invitations, people, practices, staff
+from services.identity.store import calendars, firms, hashing, people, practices, staff
 
 E = TypeVar("E", bound=Event)
 ERASED = "–"
@@ -65,12 +65,17 @@ class Account:
             utility=utility,
         )
 
-    def publish(self, utility: str) -> None:
-        """Increment the person's revision and publish their current details as `PersonChanged`."""
+    def publish(self, utility: str, successor_id: str = "") -> None:
+        """Publish the person's present details and rights as `PersonChanged`.
+
+        Every change of a right ends here. Each service, this one too, then releases what the person
+        may no longer hold.
+        """
         session = self.work.session
         session.flush()
         person = people.lock(session, self.person.person_id)
         person.revision += 1
+        rights.release(self.work, person.person_id)
         memberships = people.firms_of(session, person.person_id)
         positions = people.positions_of(session, person.person_id)
         changed = PersonChanged(
@@ -89,6 +94,7 @@ class Account:
                     firm_id=member.firm.firm_id,
                     utility=member.firm.utility,
                     roles=list(member.membership.roles),
+                    merged=firms.list_merged_into(session, member.firm),
                 )
                 for member in memberships
             ],
@@ -96,6 +102,7 @@ class Account:
                 StaffPost(utility=position.utility, roles=list(position.roles))
                 for position in positions
             ],
+            successor_id=successor_id,
         )
         self.work.emit(changed, utility=utility)
 
@@ -118,12 +125,6 @@ class Account:
         """Close the person's practice sandbox, whose sessions belong to fictional accounts."""
         if practice := practices.lock_of(self.work.session, self.person.person_id):
             close_practice(self.work, practice)
-
-    def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
-        """Withdraw the open invitations that the person sent for a firm or for the staff."""
-        work, person_id = self.work, self.person.person_id
-        for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
-            work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
 
     def end_access(
         self, why: EndReason, *, keep: str = "", membership: Acting | None = None
@@ -195,8 +196,15 @@ class Account:
     def deactivate(self, utility: str) -> None:
         """Deactivate an inactive account, blocking login until an administrator reactivates it."""
         self.person.active, self.person.deactivated_at = False, self.work.now
+        resets.invalidate_links(self.work.session, self.person.person_id, self.work.now)
         self.end_access("locked")
         self.publish(utility)
+
+    def reactivate(self) -> None:
+        """Undo a deactivation, and restart the period of inactivity. The caller publishes it."""
+        person = self.person
+        person.active, person.seen_at = person.erased_at is None, self.work.now
+        person.deactivated_at = person.warned_at = None
 
     def erase(self, utility: str) -> None:
         """Anonymise the account and publish `PersonErased`, so that services delete its data.
@@ -214,6 +222,7 @@ class Account:
         person.mobile = person.password = person.mobile_changed_at = None
         person.active, person.erased_at = False, work.now
         person.revision += 1
+        rights.release(work, person.person_id)
         work.emit(
             PersonErased(person_id=person.person_id, revision=person.revision), utility=utility
         )

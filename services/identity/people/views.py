@@ -34,6 +34,7 @@ def user_row(user: FirmUser) -> UserRow:
         firm_id=user.firm.firm_id,
         firm_name=user.firm.name,
         state=_state(user.person, user.membership.locked_at),
+        locked_by_utility=user.membership.locked_by_utility,
         seen_at=person.seen_at,
         warnings=warnings_of(person.email, mobile_shared=user.mobile_shared),
         version=version_of({"roles": sorted(user.membership.roles)}),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -13,6 +14,7 @@ from services.chassis.ids import new_id
 from services.identity.contract.errors import FirmNotFound
 from services.identity.contract.types.enums import FirmStatus
 from services.identity.model.firms import (
+    AddressChange,
     Firm,
     FirmAtUtility,
     RegistryEntry,
@@ -198,3 +200,17 @@ def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
         .with_for_update(of=FirmAtUtility, skip_locked=True)
     ).all()
     return [(firm, known) for firm, known in rows]
+
+
+def list_merged_into(session: Session, firm: FirmAtUtility) -> list[str]:
+    """Return the ids of the firms that were merged into this one."""
+    merged = select(FirmAtUtility.firm_id).filter_by(utility=firm.utility, merged_into=firm.firm_id)
+    return sorted(session.scalars(merged))
+
+
+def list_address_changes_by(
+    session: Session, person_id: str, at: datetime
+) -> Sequence[AddressChange]:
+    """Return the unexpired address changes that a person has asked for, in all firms."""
+    theirs = AddressChange.asked_by == person_id, AddressChange.expires_at > at
+    return session.scalars(select(AddressChange).where(*theirs)).all()

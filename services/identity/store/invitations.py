@@ -74,14 +74,10 @@ def withdraw_to(
     return _withdraw(session, at, Invitation.utility == utility, scope, to)
 
 
-def withdraw_by(
-    session: Session, person_id: str, firm_id: str | None, utility: str, at: datetime
-) -> list[str]:
-    """Withdraw open firm or staff invitations sent by a person; return their ids."""
-    scope = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
-    return _withdraw(
-        session, at, Invitation.utility == utility, scope, Invitation.invited_by == person_id
-    )
+def list_sent_by(session: Session, person_id: str, at: datetime) -> list[Invitation]:
+    """Return the open invitations that a person has sent, at all utilities."""
+    sent = select(Invitation).where(Invitation.invited_by == person_id, *_is_open(at))
+    return list(session.scalars(sent.order_by(Invitation.invitation_id)))
 
 
 def has_open(session: Session, email: str, at: datetime, *, staff: bool) -> bool:

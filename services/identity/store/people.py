@@ -105,7 +105,7 @@ def firms_of(session: Session, person_id: str) -> list[FirmMembership]:
 
 
 def is_blocked_in_firm(session: Session, person_id: str) -> bool:
-    """Return whether any firm has locked the person out."""
+    """Return whether the person is locked out of any firm."""
     blocked = exists().where(Membership.person_id == person_id, Membership.locked_at.is_not(None))
     return bool(session.scalar(select(blocked)))
 
@@ -122,6 +122,10 @@ def roles_at(positions: Sequence[Staff], utility: str) -> list[str]:
     ]
 
 
+_REFRESH = {"populate_existing": True}
+"""A row that is already loaded must show its new roles to whatever publishes them."""
+
+
 def join_firm(
     session: Session, person_id: str, firm_id: str, utility: str, roles: Sequence[str]
 ) -> None:
@@ -132,7 +136,9 @@ def join_firm(
         .on_conflict_do_update(
             index_elements=["person_id", "firm_id", "utility"], set_={"roles": list(roles)}
         )
-    )
+        .returning(Membership),
+        execution_options=_REFRESH,
+    ).all()
 
 
 def join_staff(session: Session, person_id: str, utility: str, roles: Sequence[str]) -> None:
@@ -141,7 +147,9 @@ def join_staff(session: Session, person_id: str, utility: str, roles: Sequence[s
         insert(Staff)
         .values(person_id=person_id, utility=utility, roles=list(roles))
         .on_conflict_do_update(index_elements=["person_id", "utility"], set_={"roles": list(roles)})
-    )
+        .returning(Staff),
+        execution_options=_REFRESH,
+    ).all()
 
 
 def leave_staff(session: Session, person_id: str, utility: str) -> None:
@@ -150,11 +158,12 @@ def leave_staff(session: Session, person_id: str, utility: str) -> None:
 
 
 def members(session: Session, firm_id: str, utility: str) -> list[tuple[Person, list[str]]]:
-    """Return a firm's users at a utility with their roles, ordered by name."""
+    """Return a firm's users who can log in at a utility, with their roles, ordered by name."""
     rows = session.execute(
         select(Person, Membership.roles)
         .join(Membership, Membership.person_id == Person.person_id)
         .where(Membership.firm_id == firm_id, Membership.utility == utility)
+        .where(Membership.locked_at.is_(None), Person.active)
         .order_by(Person.name, Person.person_id)
     ).all()
     return [(person, list(roles)) for person, roles in rows]

@@ -167,3 +167,10 @@ def purge_phone_releases(session: Session, at: datetime) -> int:
     """Delete expired lost-phone requests. Their audit log entries remain."""
     gone = delete(PhoneRelease).where(PhoneRelease.expires_at < at)
     return len(session.execute(gone.returning(PhoneRelease.release_id)).all())
+
+
+def list_phone_releases_by(session: Session, person_id: str) -> list[PhoneRelease]:
+    """Return the unconfirmed lost-phone requests that an administrator has made."""
+    return list(
+        session.scalars(select(PhoneRelease).filter_by(asked_by=person_id, confirmed_at=None))
+    )

@@ -8,7 +8,7 @@ from prometheus_client import Gauge
 
 from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
-from services.notify.delivery import links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.model.deliveries import RejectedAccount
 from services.notify.delivery.rules.account_faults import ALERT_AFTER, SENDER_FAULT_LASTS
@@ -50,7 +50,7 @@ def _text_administrators(work: Work, fault: RejectedAccount) -> int:
         queue_message(
             work,
             "mail_paused",
-            contacts.staff_with(work.session, utility, ["administrator"]),
+            [capacities.role("administrator")],
             lambda _: values,
             about=f"{utility}:{fault.since.isoformat()}:{day}",
             utility=utility,

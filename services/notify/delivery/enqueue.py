@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from services.chassis.db.work import Work
@@ -10,13 +11,13 @@ from services.chassis.i18n import Language, as_language
 from services.chassis.settings import settings
 from services.chassis.wake import wake
 from services.notify.delivery import preferences
+from services.notify.delivery.capacities import Capacity
 from services.notify.delivery.messages import job
 from services.notify.delivery.messages.catalogue import message
+from services.notify.delivery.recipients import Recipient, resolve
 from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
 from services.notify.delivery.store import deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
-from services.notify.directory import store as contacts
-from services.notify.directory.store import Recipient
 
 LANES = {
     "code": "deliver_codes",
@@ -27,14 +28,10 @@ LANES = {
 _NO_PROVIDER = {"sms_and_calls": (), "sms": ("call",), "none": ("sms", "call")}
 
 
-class RecipientUnknown(Exception):
-    """The recipient is not in the directory yet. The event is retried and eventually parked."""
-
-
 def queue_message(
     work: Work,
     key: str,
-    recipients: Iterable[Recipient],
+    recipients: Iterable[Capacity | Recipient],
     values: Callable[[Language], Mapping[str, str]],
     *,
     about: str = "",
@@ -50,33 +47,30 @@ def queue_message(
     Idempotent: a repeated call adds nothing, even for new recipients, unless `others_follow` is
     set. `about` is the deduplication key and defaults to the current event's id. `utility` is the
     sender if it is not the actor's utility. With `while_status`, the message is sent only if the
-    case `case_id` still has that status.
+    case `case_id` still has that status. An event handler may get RecipientUnknown.
     """
     kind = message(key)
     cause = f"{key}:{about or event_id(work)}"
-    new = [
-        NewDelivery(
+    utility, new = utility or work.actor.utility, []
+    for to in resolve(work.session, utility, recipients, strict=work.cause is not None):
+        unaddressed = NewDelivery(
             cause=cause,
-            to=to.key,
-            utility=utility or work.actor.utility,
-            channel=channel,
+            to="",
+            utility=utility,
+            channel="email",
             message=key,
             urgency=kind.urgency,
-            recipient=to.address(channel),
+            recipient="",
             language=to.language,
             values=_check(key, {**values(as_language(to.language)), **to.own}),
             trace=work.trace,
-            person_id=to.person_id,
             sealed=sealed,
             expires_at=expires_at or work.now + DEFAULT_LIFETIME,
             case_id=case_id or None,
             while_case=case_id if while_status else None,
             while_status=while_status,
         )
-        for to in recipients
-        for channel in kind.channels
-        if to.address(channel)
-    ]
+        new += _addressed(unaddressed, to)
     if kind.can_wait:
         new = preferences.apply_preferences(work, new, case_id)
     return send(work, new, unless_cause="" if others_follow else cause)
@@ -106,43 +100,29 @@ def _check(key: str, values: Mapping[str, str]) -> Mapping[str, str]:
     return values
 
 
-def known_firm(work: Work, firm_id: str) -> Sequence[Recipient]:
-    """Return the firm as a recipient at its e-mail address. Raises RecipientUnknown."""
-    return _known(contacts.find(work.session, work.actor.utility, firms=[firm_id]))
+def readdress(work: Work, queued: NewDelivery) -> Recipient | None:
+    """Return the recipient's present addresses, if they still hold the message's capacity.
 
-
-def contact_or_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequence[Recipient]:
-    """Return the firm's contact person, or else the firm itself. Raises RecipientUnknown."""
-    return contact_and_firm(work, contact_id, firm_id)[:1]
-
-
-def contact_and_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequence[Recipient]:
-    """Return the contact person and the firm, without duplicate addresses.
-
-    Raises RecipientUnknown.
+    If not, queue the message for the present holders who have not had it, and return None.
     """
-    if not firm_id:  # staff send the letters of a case without a firm
-        return []
-    found = contacts.find(work.session, work.actor.utility, person=contact_id, firms=[firm_id])
-    first, *others = _known([each for each in found if each.active])
-    return [first, *(each for each in others if each.email.lower() != first.email.lower())]
+    holders = resolve(work.session, queued.utility, [Capacity.model_validate(queued.capacity)])
+    same = next((each for each in holders if each.key == queued.to), None)
+    if same is None:
+        send(work, [new for each in holders for new in _addressed(queued, each)])
+    return same
 
 
-def active_person(work: Work, person_id: str | None) -> Sequence[Recipient]:
-    """Return the person as a recipient, or nothing if absent or inactive.
-
-    Raises RecipientUnknown.
-    """
-    if person_id is None:
-        return []
+def _addressed(new: NewDelivery, to: Recipient) -> list[NewDelivery]:
     return [
-        each
-        for each in _known(contacts.find(work.session, work.actor.utility, person=person_id))
-        if each.active
+        replace(
+            new,
+            to=to.key,
+            channel=channel,
+            recipient=to.address(channel),
+            person_id=to.person_id,
+            capacity=to.capacity.stored() if to.capacity else None,
+            holder_revision=to.revision,
+        )
+        for channel in message(new.message).channels
+        if to.address(channel)
     ]
-
-
-def _known(found: Sequence[Recipient]) -> Sequence[Recipient]:
-    if not found:
-        raise RecipientUnknown
-    return found

@@ -10,7 +10,7 @@ from services.chassis.messages import is_practice
 from services.chassis.wake import wake_later
 from services.notify.contract.events.contacts import AddressBounced
 from services.notify.delivery import paging
-from services.notify.delivery.enqueue import LANES
+from services.notify.delivery.enqueue import LANES, readdress
 from services.notify.delivery.messages.catalogue import messages
 from services.notify.delivery.model.deliveries import Delivery, RejectedAccount
 from services.notify.delivery.rules.account_faults import OTHERS_FIRST, pause_after_bounce
@@ -45,7 +45,7 @@ from services.notify.delivery.store import (
     preferences,
     text_slots,
 )
-from services.notify.delivery.store.deliveries import Task
+from services.notify.delivery.store.deliveries import NewDelivery, Task
 from services.notify.directory import store as contacts
 from services.notify.settings import text_hours, text_pace
 
@@ -112,7 +112,13 @@ class LockedDelivery:
             self._fail(row.problem or "no answer")
         elif step == "look_up":
             return deliveries.take(work.session, row.id, "look_up", work.now)
-        elif later := self._morning() or self._phone_free_at():
+        elif self.follow_capacity():
+            return self._take_to_send(pause)
+        return None
+
+    def _take_to_send(self, pause: RejectedAccount | None) -> Task | None:
+        row, work = self.row, self.work
+        if later := self._morning() or self._phone_free_at():
             row.execute_after = later
         elif pause:
             return self._take_as_probe(pause)
@@ -121,6 +127,19 @@ class LockedDelivery:
         else:
             return deliveries.take(work.session, row.id, "send", work.now)
         return None
+
+    def follow_capacity(self) -> bool:
+        """Use the recipient's present address, or end the delivery if they have lost the right."""
+        row = self.row
+        if row.capacity is None:
+            return True
+        holder = readdress(self.work, NewDelivery.copy_of(row))
+        if holder is None or not holder.address(row.channel):
+            self._end("expired", "no longer the recipient")
+            return False
+        row.recipient, row.holder_revision = holder.address(row.channel), holder.revision
+        self.work.session.flush()
+        return True
 
     def _pause(self) -> RejectedAccount | None:
         """Return the account fault that pauses this delivery. Emergencies are never paused."""

@@ -40,5 +40,6 @@ def _digest_row(work: Work, new: NewDelivery) -> dict[str, object]:
         "message": new.message,
         "language": new.language,
         "values": dict(new.values),
+        "capacity": new.capacity,
         "due_at": next_digest(work.now),
     }

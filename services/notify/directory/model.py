@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import datetime
 from typing import Any
 
@@ -25,7 +26,18 @@ class Contact(Base):
     language: Mapped[str]
     posts: Mapped[list[Any]]
     """The person's staff positions (identity's `StaffPost`), each a utility with roles."""
+    firms: Mapped[list[Any]] = mapped_column(JSONB, server_default="[]")
+    """The person's firm memberships (identity's `FirmPlace`)."""
     active: Mapped[bool]
+
+    def holds(self, roles: Collection[str], utility: str, firm_id: str = "") -> bool:
+        """Return whether the person has one of the roles in the firm, or else on the staff."""
+        return self.active and any(
+            place["utility"] == utility
+            and firm_id in (place.get("firm_id", ""), *place.get("merged", ()))
+            and not {*roles}.isdisjoint(place["roles"])
+            for place in (*self.firms, *self.posts)
+        )
 
 
 class FirmContact(Base):

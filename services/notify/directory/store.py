@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
@@ -14,7 +13,6 @@ from sqlalchemy.orm import Session
 from services.chassis.db.planned import run_planned
 from services.chassis.messages.modules import Module, unavailable_modules
 from services.chassis.settings import settings
-from services.notify.delivery.rules.delivery import Channel
 from services.notify.directory.base import Base
 from services.notify.directory.model import (
     CaseParty,
@@ -27,54 +25,6 @@ from services.notify.directory.model import (
 
 _DISPOSED = 2**31 - 1
 """The revision of a disposed case, which no event exceeds."""
-
-
-@dataclass(frozen=True)
-class Recipient:
-    """A message recipient and their addresses. Channels without an address are skipped."""
-
-    key: str
-    """The recipient's key: `person:<id>` or `firm:<id>`."""
-    language: str
-    email: str = ""
-    mobile: str = ""
-    person_id: str | None = None
-    active: bool = True
-    own: Mapping[str, str] = field(default_factory=dict, hash=False)
-    """Template values that are specific to this recipient."""
-
-    def address(self, channel: Channel) -> str:
-        """Return the recipient's address for the channel, or an empty string."""
-        return self.email if channel == "email" else self.mobile
-
-
-FIND = """
-SELECT 'person:' || person_id AS key, language, email, coalesce(mobile, ''), person_id, active
-FROM contact WHERE person_id = ANY(%(people)s)
-UNION ALL
-SELECT 'firm:' || firm_id, language, email, '', NULL, true
-FROM firm_contact WHERE utility = %(utility)s::text AND firm_id = ANY(%(firms)s)
-ORDER BY person_id, key
-"""
-"""Selects the fields of a `Recipient` for the parameters `utility`, `people` and `firms`."""
-
-
-def find(
-    session: Session,
-    utility: str,
-    *,
-    person: str | None = None,
-    people: Sequence[str] = (),
-    firms: Sequence[str] = (),
-) -> list[Recipient]:
-    """Return the given people and firms as recipients, people first. Unknown ids are skipped.
-
-    A firm has the address that it gave this utility.
-    """
-    requested = {"people": [person, *people] if person else list(people), "firms": list(firms)}
-    return [
-        Recipient(*row) for row in run_planned(session, FIND, {"utility": utility, **requested})
-    ]
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:
@@ -133,20 +83,16 @@ def utilities(session: Session) -> Sequence[str]:
     return session.scalars(select(Utility.utility).order_by(Utility.utility)).all()
 
 
-def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Recipient]:
-    """Return the utility's staff who have any of the roles, as recipients."""
+def staff_with(session: Session, utility: str, roles: Sequence[str]) -> Sequence[Contact]:
+    """Return the utility's staff who have any of the roles."""
     has_one = or_(*(is_staff(utility, role) for role in roles))
-    people = session.scalars(select(Contact).where(has_one).order_by(Contact.person_id))
-    return [
-        Recipient(
-            f"person:{each.person_id}",
-            each.language,
-            each.email,
-            each.mobile or "",
-            person_id=each.person_id,
-        )
-        for each in people
-    ]
+    return session.scalars(select(Contact).where(has_one).order_by(Contact.person_id)).all()
+
+
+def firms(session: Session, utility: str, ids: Sequence[str]) -> dict[str, FirmContact]:
+    """Return the details that these firms have given the utility, by id."""
+    wanted = FirmContact.utility == utility, FirmContact.firm_id.in_(ids)
+    return {each.firm_id: each for each in session.scalars(select(FirmContact).where(*wanted))}
 
 
 def is_approved_firm(utility: str) -> ColumnElement[bool]:
@@ -155,9 +101,10 @@ def is_approved_firm(utility: str) -> ColumnElement[bool]:
     return and_(FirmContact.utility == utility, FirmContact.firm_id.in_(approved))
 
 
-def approved_firms(session: Session, utility: str) -> list[Recipient]:
+def approved_firms(session: Session, utility: str) -> Sequence[str]:
+    """Return the ids of the utility's approved firms."""
     approved = select(FirmContact.firm_id).where(is_approved_firm(utility))
-    return find(session, utility, firms=session.scalars(approved).all())
+    return session.scalars(approved.order_by(FirmContact.firm_id)).all()
 
 
 def approved_firm(session: Session, utility: str, orgnr: str) -> FirmContact | None:

@@ -14,10 +14,11 @@ from services.notify.contract.events.incidents import IncidentReported
 from services.notify.contract.references import reference_for
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentFacts
-from services.notify.delivery import links
-from services.notify.delivery.enqueue import RecipientUnknown, known_firm, queue_message
+from services.notify.delivery import capacities, links
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import in_language
+from services.notify.delivery.recipients import RecipientUnknown
 from services.notify.directory import store as contacts
 from services.notify.directory.store import uses
 from services.notify.incidents.locked_incident import LockedIncident
@@ -63,7 +64,7 @@ def notify_documentation_owed(work: Work, event: DocumentationOwed) -> None:
             "link": links.contractor(event.manual),
         }
 
-    queue_message(work, "documentation_kept", known_firm(work, event.firm.firm_id), values)
+    queue_message(work, "documentation_kept", [capacities.firm(event.firm.firm_id)], values)
     row = incidents.lock(work.session, event.incident)
     if row is not None and row.utility == work.actor.utility:
         LockedIncident(work, row).note("documentation", event.firm.name, by="")

@@ -13,8 +13,8 @@ from services.chassis.wake import wake
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
+from services.notify.delivery.recipients import Recipient
 from services.notify.delivery.store import deliveries
-from services.notify.directory.store import Recipient
 from services.notify.news.model import News, NewsReader
 from services.notify.news.store import subscribers
 

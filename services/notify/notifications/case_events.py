@@ -20,17 +20,16 @@ from services.cases.contract.events import (
 )
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.parties import NO_FIRM, PersonRef
-from services.chassis.db.work import Work
 from services.chassis.i18n import Language, last_day, show_date, show_datetime, show_deadline
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, links
+from services.notify.delivery.capacities import Capacity
 from services.notify.delivery.messages import case_values
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
-from services.notify.delivery.store import preferences
-from services.notify.directory import store as contacts
-from services.notify.directory.store import Recipient
+from services.notify.delivery.recipients import Recipient
 
 E = TypeVar("E", bound=CaseEvent)
+Recipients = Sequence[Capacity | Recipient]
 
 
 @dataclass(frozen=True)
@@ -39,7 +38,7 @@ class Notification(Generic[E]):
 
     event: type[E]
     message: str
-    to: Callable[[Work, E], Sequence[Recipient]]
+    to: Callable[[E], Recipients]
     values: Callable[[E, Language], Words] = lambda _event, _language: {}
     """Returns the template values beyond those common to all case messages."""
     when: Callable[[E], bool] = lambda _event: True
@@ -49,63 +48,59 @@ class Notification(Generic[E]):
     """
 
 
-def contact(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+def _id(person: PersonRef | None) -> str | None:
+    return person.person_id if person else None
+
+
+def contact(event: CaseEvent) -> Recipients:
     """Return the case's contact person, or else the firm."""
-    contact = event.contact.person_id if event.contact else None
-    return enqueue.contact_or_firm(work, contact, event.firm.firm_id)
+    return firm(event)[:1]
 
 
-def firm(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+def firm(event: CaseEvent) -> Recipients:
     """Return the case's contact person and the firm's own address."""
-    contact = event.contact.person_id if event.contact else None
-    return enqueue.contact_and_firm(work, contact, event.firm.firm_id)
+    return capacities.contact_and_firm(_id(event.contact), event.firm.firm_id, event.case_id)
 
 
-def caseworker(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+def handlers(event: CaseEvent) -> Recipients:
+    """Return the case's caseworker or, if it has none, the caseworkers."""
+    return [capacities.on_case(_id(event.caseworker), event.case_id)]
+
+
+def caseworker(event: CaseEvent) -> Recipients:
     """Return the case's caseworker or, if it has none, the caseworkers who want new work."""
-    if event.caseworker:
-        return enqueue.active_person(work, event.caseworker.person_id)
-    return _wanting_new_work(work, event)
+    return handlers(event) if event.caseworker else _wanting_new_work(event)
 
 
-def _wanting_new_work(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+def _wanting_new_work(event: CaseEvent) -> Recipients:
     """Return the caseworkers who get a mail about new work, unless staff registered it."""
-    if event.registered:
-        return []
-    return preferences.wanting_new_work(work.session, work.actor.utility, "caseworker")
-
-
-def recipients_of_new_case(work: Work, event: CaseEvent) -> dict[object, Sequence[Recipient]]:
-    """Return what the recipient functions of `CaseReceived` would, with one query for both."""
-    person_id, firm_id = event.contact.person_id if event.contact else None, event.firm.firm_id
-    own, staff = preferences.of_new_case(work.session, work.actor.utility, person_id, firm_id)
-    active = [each for each in own if each.active]
-    return {_wanting_new_work: staff, **({contact: active[:1]} if active else {})}
+    return [] if event.registered else [capacities.new_work("caseworker")]
 
 
 def _name(person: PersonRef | None) -> str:
     return person.name if person else ""
 
 
-def _approvers(work: Work, event: decisions.DecisionProposed) -> Sequence[Recipient]:
+def _approvers(event: decisions.DecisionProposed) -> Recipients:
     """Return the approvers other than the proposer, omitting absent ones unless all are absent."""
     if event.proposed_by is None:
         return []
-    found = contacts.staff_with(work.session, work.actor.utility, ["approver"])
-    others = [each for each in found if each.person_id != event.proposed_by.person_id]
-    return [each for each in others if each.person_id not in event.away] or others
+    others = capacities.role("approver", but=[event.proposed_by.person_id])
+    return [capacities.role("approver", but=[*others.but, *event.away], otherwise=others)]
 
 
-def _author(work: Work, event: decisions.ProposalDeclined) -> Sequence[Recipient]:
-    """Return the proposal's author, or the caseworker if the author has left."""
-    if event.declined_by is None:
-        return []
-    author = event.proposed_by.person_id if event.proposed_by else None
-    return enqueue.active_person(work, author) or caseworker(work, event)
+def _author(event: decisions.ProposalDeclined) -> Recipients:
+    author = capacities.on_case(_id(event.proposed_by), event.case_id, "caseworker", "approver")
+    return [author] if event.declined_by else []
 
 
-def _former_caseworker(work: Work, event: life.CaseAssigned) -> Sequence[Recipient]:
-    return enqueue.active_person(work, event.former.person_id if event.former else None)
+def _former_caseworker(event: life.CaseAssigned) -> Recipients:
+    return [capacities.in_role(event.former.person_id, "caseworker")] if event.former else []
+
+
+def _new_caseworker(event: life.CaseAssigned) -> Recipients:
+    new = event.caseworker
+    return [capacities.in_role(new.person_id, "caseworker")] if new else []
 
 
 def _is_taken(event: life.CaseAssigned) -> bool:
@@ -122,18 +117,20 @@ def _is_given(event: life.CaseAssigned) -> bool:
     return bool(alone and event.caseworker and event.caseworker.person_id not in knows)
 
 
-def _firm_address(work: Work, firm_id: str) -> Sequence[Recipient]:
-    """Return the firm's own address, for a firm that has no contact person on the case."""
-    return enqueue.known_firm(work, firm_id)
-
-
-def _former_firm(work: Work, event: firms_on_case.FirmChangedOnCase) -> Sequence[Recipient]:
+def _former_firm(event: firms_on_case.FirmChangedOnCase) -> Recipients:
     """Return the firm that the case was taken from, and its contact person."""
-    contact = event.former_contact.person_id if event.former_contact else None
-    return enqueue.contact_and_firm(work, contact, event.former.firm_id)
+    return capacities.contact_and_firm(_id(event.former_contact), event.former.firm_id)
 
 
-STAFF = (caseworker, _wanting_new_work, _former_caseworker, _approvers, _author)
+STAFF = (
+    handlers,
+    caseworker,
+    _wanting_new_work,
+    _former_caseworker,
+    _new_caseworker,
+    _approvers,
+    _author,
+)
 """The recipient functions for staff, whose links lead to the operator portal."""
 _UNANSWERED = "information_requested"
 NOTIFICATIONS = (
@@ -151,7 +148,7 @@ NOTIFICATIONS = (
     Notification(
         life.CaseAssigned,
         "caseworker_chosen",
-        caseworker,
+        _new_caseworker,
         lambda event, _language: {"by": event.assigned_by.name if event.assigned_by else ""},
         when=_is_given,
     ),
@@ -284,6 +281,12 @@ NOTIFICATIONS = (
         contact,
         when=lambda event: event.to == "firm",
     ),
+    Notification(  # at once, since the applicant's reading says nothing about the other firms
+        dialogue.MessageSent,
+        "messages_for_firm",
+        lambda event: [*map(capacities.firm, event.parties)],
+        when=lambda event: event.side != "firm",
+    ),
     Notification(
         dialogue.MessagesWaiting,
         "messages_for_caseworker",
@@ -293,14 +296,14 @@ NOTIFICATIONS = (
     Notification(
         firms_on_case.PartyInvited,
         "party_invited",
-        lambda work, event: _firm_address(work, event.party.firm_id),
+        lambda event: [capacities.firm(event.party.firm_id)],
         lambda _event, _language: {"link": links.contractor("/saker/invitasjoner")},
     ),
     Notification(firms_on_case.PartyAnswered, "party_answered", contact, case_values.party_answer),
     Notification(
         firms_on_case.PartyEnded,
         "party_ended",
-        lambda work, event: _firm_address(work, event.party.firm_id),
+        lambda event: [capacities.firm(event.party.firm_id)],
     ),
     Notification(
         firms_on_case.FirmChangedOnCase,
@@ -311,21 +314,21 @@ NOTIFICATIONS = (
     Notification(
         firms_on_case.FirmChangedOnCase,
         "case_taken_over",
-        lambda work, event: _firm_address(work, event.firm.firm_id),
+        lambda event: [capacities.firm(event.firm.firm_id)],
         lambda event, _language: {"former": event.former.name, "reason": event.reason},
         when=lambda event: event.former != NO_FIRM,
     ),
     Notification(
         firms_on_case.FirmChangedOnCase,
         "case_attached",
-        lambda work, event: _firm_address(work, event.firm.firm_id),
+        lambda event: [capacities.firm(event.firm.firm_id)],
         case_values.reason,
         when=lambda event: event.former == NO_FIRM,
     ),
     Notification(
         firms_on_case.NewApplicationNeeded,
         "new_application_to_begin",
-        lambda work, event: _firm_address(work, event.taken_by.firm_id),
+        lambda event: [capacities.firm(event.taken_by.firm_id)],
         lambda event, _language: {
             "former": event.firm.name,
             "reason": event.reason,
@@ -335,7 +338,7 @@ NOTIFICATIONS = (
     Notification(
         firms_on_case.NewApplicationNeeded,
         "new_application_elsewhere",
-        lambda work, event: _firm_address(work, event.firm.firm_id),
+        lambda event: [capacities.firm(event.firm.firm_id)],
         lambda event, _language: {"firm": event.taken_by.name, "reason": event.reason},
     ),
 )

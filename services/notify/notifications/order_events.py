@@ -2,39 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from datetime import datetime
 
 from services.cases.contract.events import orders, urgent_work
-from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_date, show_time
-from services.notify.delivery import enqueue
+from services.notify.delivery import capacities
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import in_language, word
-from services.notify.delivery.store import preferences
-from services.notify.directory.store import Recipient
-from services.notify.notifications.case_events import Notification, firm
+from services.notify.delivery.recipients import Recipient
+from services.notify.notifications.case_events import Notification, Recipients, firm
 
 
 def zone(
-    work: Work,
     event: orders.OrderPlaced
     | orders.OrderRouted
     | orders.OrderCancelled
     | orders.UrgentOrderRegistered,
-) -> Sequence[Recipient]:
+) -> Recipients:
     """Return the zone's e-mail address, or without one the zone operators who want new work."""
     if not event.zone_email:
-        return preferences.wanting_new_work(work.session, work.actor.utility, "zone_operator")
+        return [capacities.new_work("zone_operator")]
     return [Recipient(key=f"zone:{event.order.zone}", language="nb", email=event.zone_email)]
 
 
-def orderer(work: Work, event: orders.OrderEvent) -> Sequence[Recipient]:
-    """Return the person who placed the order, or else their firm, which may not be the
-    applicant.
-    """
+def orderer(event: orders.OrderEvent) -> Recipients:
+    """Return the person who placed the order, whose firm may not be the applicant."""
     ordered_by = event.order.contact.person_id if event.order.contact else None
-    return enqueue.contact_or_firm(work, ordered_by, event.order.firm.firm_id)
+    return capacities.contact_and_firm(ordered_by, event.order.firm.firm_id, event.case_id)[:1]
 
 
 def urgent_order(event: orders.OrderEvent, language: Language) -> Words:

@@ -12,9 +12,8 @@ from services.chassis.seal import unseal
 from services.notify.delivery import enqueue, links
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
-from services.notify.directory.store import Recipient
-from services.notify.notifications.case_events import Notification, contact
-from services.notify.notifications.request_events import handlers
+from services.notify.delivery.recipients import Recipient
+from services.notify.notifications.case_events import Notification, contact, handlers
 from services.notify.settings import seal_settings
 
 _NEXT_STEP: dict[OwnerNews, str] = {

@@ -2,36 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
-from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.firm_requests import (
     TakeoverRequested,
     TakeoverSettled,
     TimeRequested,
     TimeRequestSettled,
 )
-from services.chassis.db.work import Work
 from services.chassis.i18n import Language, last_day, show_date
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
-from services.notify.directory import store as contacts
-from services.notify.directory.store import Recipient
-from services.notify.notifications.case_events import Notification, caseworker, firm
+from services.notify.notifications.case_events import Notification, Recipients, firm, handlers
 
 REQUESTS_PAGE = "/foresporsler"
 
 
-def handlers(work: Work, event: CaseEvent) -> Sequence[Recipient]:
-    """Return the case's caseworker, or every caseworker if it has none."""
-    return caseworker(work, event) or contacts.staff_with(
-        work.session, work.actor.utility, ["caseworker"]
-    )
-
-
-def _requesting_firm(work: Work, event: TakeoverSettled) -> Sequence[Recipient]:
-    return enqueue.contact_and_firm(work, event.asked_by.person_id, event.taken_by.firm_id)
+def _requesting_firm(event: TakeoverSettled) -> Recipients:
+    return capacities.contact_and_firm(event.asked_by.person_id, event.taken_by.firm_id)
 
 
 def _time_request(event: TimeRequested, language: Language) -> Words:

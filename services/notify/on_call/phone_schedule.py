@@ -29,7 +29,12 @@ def publish(work: Work, utility: str) -> None:
     told_until = until if shifts else None
     revision = on_call.next_revision(work.session, utility, told_until, work.now)
     phones = on_call.phones(work.session, utility)
-    changed = OnCallChanged(utility_id=utility, revision=revision, phones=phones, shifts=shifts)
+    rotations = roster.list_rotations(work.session, utility, work.now.date())
+    people = {person for each in rotations for person in each.people}
+    people |= {each.person_id for each in roster.list_overrides(work.session, utility, work.now)}
+    changed = OnCallChanged(
+        utility_id=utility, revision=revision, phones=phones, shifts=shifts, people=sorted(people)
+    )
     work.emit(changed, utility=utility)
 
 

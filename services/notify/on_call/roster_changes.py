@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import datetime, timedelta
 
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_datetime
 from services.notify.contract.roles import DUTY
-from services.notify.delivery import links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
@@ -46,7 +47,7 @@ def _notify_both(work: Work, line: Line, change: Handover) -> None:
 
 
 def _notify(work: Work, key: str, line: Line, change: Handover, *, to: str | None) -> None:
-    if to in (None, work.actor.user_id):
+    if to is None or to == work.actor.user_id:
         return
     names = roster.names(work.session, [change.taker] if change.taker else [])
 
@@ -63,9 +64,7 @@ def _notify(work: Work, key: str, line: Line, change: Handover, *, to: str | Non
         return {**fields, "name": names.get(change.taker or "", nobody)}
 
     about = f"{work.trace}:{change.starts_at.isoformat()}"
-    queue_message(
-        work, key, contacts.find(work.session, work.actor.utility, person=to), values, about=about
-    )
+    queue_message(work, key, [capacities.in_role(to, "duty_officer")], values, about=about)
 
 
 def notify_if_unreachable(work: Work, person_id: str) -> None:
@@ -76,20 +75,25 @@ def notify_if_unreachable(work: Work, person_id: str) -> None:
     for utility in roster.utilities_of(work.session, person_id, work.now):
         if person_id in contacts.mobiles_on_duty(work.session, utility):
             continue
-        plan = roster.roster(work.session, utility, work.now)
-        for line in plan.lines:
-            shifts = plan.shifts(line, work.now, work.now + LOOKED_AHEAD)
-            if shift := next((each for each in shifts if each.person == person_id), None):
-                _notify_unstaffed(work, utility, person_id, line, shift)
+        for line, shift in next_shifts(work, utility, person_id):
+            _notify_unstaffed(work, utility, person_id, line, shift)
+
+
+def next_shifts(work: Work, utility: str, person_id: str) -> Iterator[tuple[Line, Shift]]:
+    """Yield the person's next shift on each tier."""
+    plan = roster.roster(work.session, utility, work.now)
+    for line in plan.lines:
+        shifts = plan.shifts(line, work.now, work.now + LOOKED_AHEAD)
+        if shift := next((each for each in shifts if each.person == person_id), None):
+            yield line, shift
 
 
 def _notify_unstaffed(work: Work, utility: str, person_id: str, line: Line, shift: Shift) -> None:
-    planners = contacts.staff_with(work.session, utility, DUTY)
     name = roster.names(work.session, [person_id]).get(person_id, "")
     queue_message(
         work,
         "shift_unmanned",
-        [each for each in planners if each.person_id != person_id],
+        [capacities.role(*DUTY, but=[person_id])],
         lambda language: {
             "name": name,
             "line": word(f"duty_line.{line}", language),
@@ -97,6 +101,6 @@ def _notify_unstaffed(work: Work, utility: str, person_id: str, line: Line, shif
             "ends": show_datetime(shift.ends_at, language),
             "link": links.operator(PAGE),
         },
-        about=f"{person_id}:{line}:{shift.ends_at.isoformat()}",
+        about=f"{utility}:{person_id}:{line}:{shift.ends_at.isoformat()}",
         utility=utility,
     )

@@ -15,7 +15,6 @@ from services.chassis.housekeeping import Records
 from services.chassis.messages import Actor
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store import preferences
-from services.notify.directory import store as contacts
 from services.notify.directory.model import Contact
 from services.notify.news.model import NewsReader
 from services.notify.problem_reports import store as issues
@@ -139,15 +138,21 @@ RECORDS = Records(
 )
 
 
-def erase(session: Session, person_id: str, revision: int, at: datetime) -> None:
+def erase(session: Session, person_id: str, at: datetime) -> None:
     """Erase a person's addresses, name and message contents, but retain the delivery records.
 
-    Older events about the person are ignored from now on, and queued deliveries expire.
+    Queued deliveries expire.
     """
     email = session.scalar(select(Contact.email).where(Contact.person_id == person_id))
-    erased = {"name": "", "email": "", "mobile": None, "language": "nb", "active": False}
-    known_as = {"person_id": person_id, "revision": revision}
-    contacts.upsert(session, Contact, {**known_as, **erased, "posts": ()})
+    erased: dict[str, object] = {
+        "name": "",
+        "email": "",
+        "mobile": None,
+        "language": "nb",
+        "posts": [],
+        "firms": [],
+    }
+    session.execute(update(Contact).filter_by(person_id=person_id).values(erased))
     own = Delivery.person_id == person_id
     session.execute(
         update(Delivery)

@@ -15,9 +15,10 @@ from services.chassis.wake import wake
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.recipients import Recipient
 from services.notify.delivery.rules.daytime import Daytime
 from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
-from services.notify.directory.store import Recipient, uses
+from services.notify.directory.store import uses
 from services.notify.public_notices import areas, store, subscribers
 from services.notify.public_notices.model import PublicNotice, Subscription
 from services.notify.public_notices.rules import RULES

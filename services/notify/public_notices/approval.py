@@ -15,7 +15,7 @@ from services.chassis.db.work import Work
 from services.notify.contract.references import NOTICE
 from services.notify.contract.roles import NOTICE_AUTHORS
 from services.notify.contract.types.incidents import Colleague
-from services.notify.delivery import links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message, send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
@@ -33,7 +33,7 @@ def releasers(session: Session, notice: PublicNotice) -> list[Colleague]:
     author.
     """
     may = contacts.staff_with(session, notice.utility, NOTICE_AUTHORS)
-    mobiles = {each.person_id: each.mobile for each in may if each.person_id and each.mobile}
+    mobiles = {each.person_id: each.mobile for each in may if each.mobile}
     mobiles.pop(notice.writer_id, None)
     names = roster.names(session, list(mobiles))
     return [
@@ -47,12 +47,11 @@ def request_release(work: Work, draft: PublicNotice) -> None:
 
     Repeated after each edit, as the author may change.
     """
-    may = contacts.staff_with(work.session, draft.utility, NOTICE_AUTHORS)
     link = _link(draft)
     queue_message(
         work,
         "notice_waits",
-        [each for each in may if each.person_id != draft.writer_id],
+        [capacities.role(*NOTICE_AUTHORS, but=[draft.writer_id])],
         lambda language: {"title": draft.title[language], "by": draft.written_by, "link": link},
         about=f"{draft.notice_id}:{draft.revision}",
     )

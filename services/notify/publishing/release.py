@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.notify.contract.events.public_notices import PublicNoticePublished
-from services.notify.delivery import links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
+from services.notify.delivery.recipients import Recipient
 from services.notify.directory import store as contacts
-from services.notify.directory.store import Recipient
 from services.notify.incidents.locked_incident import write_log
 from services.notify.public_notices import alerts, areas, store
 from services.notify.public_notices.model import PublicNotice
@@ -77,7 +77,7 @@ def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
     queue_message(
         work,
         "public_notice",
-        [*lists, *firms],
+        [*lists, *map(capacities.firm, firms)],
         lambda language: {
             "title": notice.title[language],
             "lead": notice.lead[language],

@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
-
-from sqlalchemy.orm import Session
 
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_date, show_time
 from services.chassis.keyed_hash import keyed_hash, same
-from services.notify.delivery import links
+from services.notify.contract.roles import SEMINAR_GUESTS
+from services.notify.delivery import capacities, links
+from services.notify.delivery.capacities import Capacity
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language, message, word
-from services.notify.directory import store as contacts
-from services.notify.directory.store import Recipient
 from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
 
 
@@ -34,9 +31,7 @@ def notify_slot(
     return queue_message(
         work,
         key,
-        contact_recipients(
-            work.session, seminar.utility, [(each.contact_id, each.firm_id) for each in to]
-        ),
+        [guest(each.contact_id, each.firm_id) for each in to],
         lambda language: {
             "title": in_language(seminar.title, language),
             "when": when(slot, language),
@@ -54,7 +49,7 @@ def invite(
     key: str,
     seminar: Seminar,
     slots: Sequence[SeminarSlot],
-    firms: Iterable[Recipient],
+    firms: Iterable[str],
     *,
     about: str,
 ) -> int:
@@ -74,13 +69,13 @@ def invite(
         }
         return {name: value for name, value in whole.items() if name in named}
 
-    to = [replace(each, own={"stop_link": _stop_link(utility, each.key)}) for each in firms]
+    to = [capacities.firm(each, stop_link=_stop_link(utility, each)) for each in firms]
     return queue_message(work, key, to, values, about=about, utility=utility, others_follow=True)
 
 
-def _stop_link(utility: str, firm: str) -> str:
+def _stop_link(utility: str, firm_id: str) -> str:
     """Return a signed link that can only unsubscribe this firm from this utility's invitations."""
-    whose = f"{utility}.{firm.removeprefix('firm:')}"
+    whose = f"{utility}.{firm_id}"
     return links.contractor(f"/fagdager/invitasjoner/avslutt/{whose}.{_proof(whose)}")
 
 
@@ -116,16 +111,6 @@ def place(seminar: Seminar) -> str:
     return ", ".join(filter(None, (venue["name"], venue["address"])))
 
 
-def contact_recipients(
-    session: Session, utility: str, who: Sequence[tuple[str, str]]
-) -> list[Recipient]:
-    """Return a recipient for each (person, firm) pair: the person, or the firm if they have
-    left.
-    """
-    people, firms = ([each[part] for each in who] for part in (0, 1))
-    found = contacts.find(session, utility, people=people, firms=firms)
-    known = {each.key: each for each in found if each.active}
-    recipients = (
-        known.get(f"person:{person}") or known.get(f"firm:{firm}") for person, firm in who
-    )
-    return list(dict.fromkeys(each for each in recipients if each))
+def guest(person_id: str, firm_id: str) -> Capacity:
+    """Return the person who writes for a firm about a seminar, or else the firm."""
+    return capacities.for_firm(person_id, firm_id, roles=SEMINAR_GUESTS)

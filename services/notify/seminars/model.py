@@ -71,7 +71,7 @@ class SeminarSignUp(Base):
     firm_name: Mapped[str]
     firm_orgnr: Mapped[str]
     contact_id: Mapped[str]
-    """The person who last edited the sign-up, and who receives its notifications."""
+    """The person who last edited the sign-up, and is notified. Empty if they have left."""
     headcount: Mapped[int]
     names: Mapped[list[Any]]
     needs: Mapped[str]

@@ -12,9 +12,8 @@ from services.chassis.ids import new_id
 from services.chassis.outbound import parse
 from services.chassis.wake import wake
 from services.notify.contract.types.webhooks import PauseReason
-from services.notify.delivery import links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
-from services.notify.directory import store as contacts
 from services.notify.webhooks import rules, store
 from services.notify.webhooks.model import Webhook, WebhookDelivery
 
@@ -70,14 +69,12 @@ def mail_owner(work: Work, webhook: Webhook, message: str, **more: str) -> None:
     page = f"/webhooks/{webhook.webhook_id}"
     if webhook.firm_id:
         link = links.contractor(f"/foretak{page}")
-        recipients = contacts.find(work.session, webhook.utility, firms=[webhook.firm_id])
+        owner = capacities.firm(webhook.firm_id)
     else:
         message, link = FOR_STAFF[message], links.operator(page)
-        recipients = contacts.staff_with(work.session, webhook.utility, ["administrator"])
+        owner = capacities.role("administrator")
     values = {"name": webhook.name, "link": link, **more}
-    queue_message(
-        work, message, recipients, lambda _: values, about=new_id(), utility=webhook.utility
-    )
+    queue_message(work, message, [owner], lambda _: values, about=new_id(), utility=webhook.utility)
 
 
 def _new_delivery(work: Work, webhook: Webhook, payload: dict[str, Any]) -> dict[str, Any]:

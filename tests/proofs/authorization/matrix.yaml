@@ -663,6 +663,8 @@
     POST /foretak/api-nokler/{key_id}/fjern: {last: true, form: {}, with: {key_id: spare_key_2}}
     POST /brukere/invitasjoner/{invitation_id}/{what}: {with: {what: send}, form: {}}
     GET /brukere/{person_id}:
+    GET /brukere/{person_id}/fjern:
+    POST /brukere/{person_id}/fjern: {form: {successor_id: ingen}}
     POST /brukere/{person_id}/{what}: {with: {what: roller}, form: {seen: "", roles: reader}}
 
 - rule: Every user may leave their firm
@@ -1138,6 +1140,8 @@
     POST /api/v1/operator/invitations/{invitation_id}/resend:
     POST /api/v1/operator/invitations/{invitation_id}/withdraw: {last: true}
     GET /brukere/{firm_id}:
+    GET /brukere/{firm_id}/{person_id}/fjern:
+    POST /brukere/{firm_id}/{person_id}/fjern: {form: {successor_id: ingen}}
     POST /brukere/{firm_id}/inviter: {form: {email: fem.til@grense.example, roles: reader}}
     POST /brukere/{firm_id}/invitasjoner/{invitation_id}/{what}: {with: {what: send}, form: {}}
     POST /brukere/{firm_id}/{person_id}/{what}: {with: {what: roller}, form: {seen: "", roles: reader}}
@@ -1313,6 +1317,8 @@
     POST /api/v1/operator/issues/{reference}/settle: {with: {reference: issue}, body: {state: known}}
     POST /api/v1/operator/issues/{reference}/join: {with: {reference: issue}}
     POST /api/v1/operator/issues/{reference}/publish: {with: {reference: issue}, body: {title: {nb: Grense}}}
+    GET /ansatte/{person_id}/fjern: {with: {person_id: spare_staff}}
+    POST /ansatte/{person_id}/fjern: {with: {person_id: spare_staff}, form: {successor_id: ingen}}
     POST /ansatte/{person_id}/{what}: {with: {person_id: spare_staff, what: roller}, form: {seen: "", roles: editor}}
     POST /ansatte/invitasjoner/{invitation_id}/{what}: {with: {what: send, invitation_id: staff_invitation}, form: {}}
 

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM
+import pyotp
+
+from services.chassis import clock
+from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, NewFirm
+from tests.journeys.test_main_job_api import registration_of
 from tests.journeys.visitor import PASSWORD
 
 EMAIL, MOBILE = "begge@nytt.example", "+4741000002"
@@ -43,3 +47,40 @@ def test_user_in_two_firms_switches_firm(new_tab, phones):
     first, second = (text.partition(",")[0] for text in again.texts(f"{choice} button"))
     assert first in again.press(first, choice).text("a.person")
     assert first not in again.press(second, "details.switch").text("a.person")
+
+
+def test_a_worker_with_a_foreign_number_joins_with_an_app(new_tab, phones):
+    email = "marek@nytt.example"
+    inviter, seen = new_tab(FIRM_ADMIN, "/brukere"), phones.ids(email)
+    inviter.fill("email", email)
+    inviter.check("roles=field_worker")
+    inviter.press("Send invitasjonen")
+    worker = new_tab(None, phones.link_to(email, seen))
+    for name, value in {"name": "Marek Ny", "mobile": "+48512345678", "password": PASSWORD}.items():
+        worker.fill(name, value)
+    assert "lar du feltet stå tomt" in worker.press("Gå videre").text()
+    worker.fill("mobile", "")
+    worker.fill("password", PASSWORD)
+
+    assert "Marek Ny" in set_up_app(worker.press("Gå videre")).text("a.person")
+
+
+def test_a_firm_registers_without_a_mobile_and_its_first_login_sets_up_an_app(new_tab, phones):
+    firm, visitor = NewFirm.made_up(), new_tab(None, "/").visitor
+    seen = phones.ids(firm.email)
+    body = registration_of(firm)
+    del body["admin"]["mobile"]
+    visitor.post("/registrations", body)
+    founder = new_tab(None, phones.link_to(firm.email, seen))
+    founder.press(within="main form:has([name=token])")
+    founder.open("/logg-inn").fill("email", firm.email)
+    founder.fill("password", PASSWORD)
+    seen = phones.ids(firm.email)
+    founder.press(within="form:has([name=password])").open(phones.link_to(firm.email, seen))
+
+    assert set_up_app(founder.follow("Bruk en autentiseringsapp")).all("a.person")
+
+
+def set_up_app(tab):
+    tab.fill("code", pyotp.TOTP(tab.text(".key")).at(clock.now()))
+    return tab.press(within="form:has([name=code])")

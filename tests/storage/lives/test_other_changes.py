@@ -80,3 +80,16 @@ def test_an_end_before_the_start_is_refused_with_the_rules_text(life, is_request
     refused = life.town.post(path, form | {f"{name}.value": "2027-01-31"}, who="a")
     assert "Arbeidet kan ikke være ferdig før det har startet." in refused.text
     assert life.town.post(path, form | {f"{name}.value": "2027-02-01"}, who="a").is_redirect
+
+
+def test_another_firm_answers_but_changes_nothing_else(life):
+    life.join("b")
+    missing = [{"code": "clarify", "text": "Hvor går ledningen?"}]
+    case = life.others.call(RequestInformation(**life.on, missing=missing))
+    answers = [{"item_id": case.deficiencies[0].items[0].item_id, "text": "Langs gjerdet"}]
+    reply = SupplementCase(**life.on, answers=answers, values={"owner_email": "bo@liv.example"})
+
+    assert life.town.refusal("b", reply) == "NotYourPart"
+    assert "Endre noe annet" not in life.town.shown(f"/saker/{life.town.case_id}", "b")
+    life.call("b", reply.model_copy(update={"values": {}}))
+    assert "Bo Rør AS har sendt inn mer" in life.town.mail_to("staff@liv.example")[-1]

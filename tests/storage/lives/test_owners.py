@@ -427,16 +427,25 @@ def test_a_link_opens_with_the_end_of_the_sentence_attached(life):
     assert owner_page(life, f"{life.links()[-1]}).").status_code == 200
 
 
-def test_a_corrected_contact_gets_the_decision_in_place_of_one_who_objected(life, asked):
+def test_a_corrected_contact_gets_the_decision_and_so_does_one_who_objected(life, asked):
     secret = life.links(asked.case_id)[-1]
     life.call("c", AnswerAsOwner(secret=secret, confirms=False, reason="Feil adresse"))
-    before = life.town.mail_to("per@liv.example")
     case = correct(life, asked, "owner_email", "kari@liv.example")
     assert set(case.objection_kinds) == {"owner_waiting", "owner_objected"}
+    assert "Feil adresse" in owner_page(life, secret).text
     life.others.decide(case)
 
-    assert life.town.mail_to("per@liv.example") == before
-    assert "godkjent" in life.town.mail_to("kari@liv.example")[-1]
+    for address in ("per@liv.example", "kari@liv.example"):
+        assert "godkjent" in life.town.mail_to(address)[-1]
+    assert "godkjent" in shown_to_owner(life, case.case_id).lower()
+
+
+def test_a_changed_form_does_not_replace_the_recipient_whom_staff_chose(life, asked):
+    life.call("staff", SendOwnerLink(case_id=asked.case_id, email="eier@liv.example"))
+    case = correct(life, asked, "owner_email", "kari@liv.example")
+
+    assert case.owner.contact == "eier@liv.example"
+    assert life.town.mail_to("kari@liv.example") == []
 
 
 def test_the_owner_sees_every_property_that_a_confirmation_covers(life, asked):

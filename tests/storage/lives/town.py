@@ -83,17 +83,23 @@ class Town:
             self._log_in(who)
         return self.secrets.get(who)
 
-    def call(self, who, request):
+    def refresh(self, who):
+        """Give the caller the roles that they have now."""
+        portal = "contractor" if who in FIRM_OF else "operator"
+        self._actors[who] = self.portal.call(
+            CheckSession(secret=self.secrets[who], portal=portal)
+        ).actor
+
+    def call(self, who, request, **changes):
         actor = (
             self._actors[who] if who else Actor(audience="system", user_id="seed", utility=UTILITY)
         )
-        return self.portal.call(request, signer().sign(actor))
+        return self.portal.call(request, signer().sign(actor.model_copy(update=changes)))
 
     def refusal(self, who, request, **changes):
         """Return a refusal's field errors, or else its code. `changes` alter the caller."""
-        actor = self._actors[who].model_copy(update=changes)
         with pytest.raises(RemoteRefusal) as raised:
-            self.portal.call(request, signer().sign(actor))
+            self.call(who, request, **changes)
         return {each.field: each.code for each in raised.value.errors} or raised.value.code
 
     def get(self, who, path):
@@ -197,7 +203,7 @@ class Town:
         code = self.portal.last_code()
         secret = self.portal.call(CompleteFactor(attempt=attempt, method="sms", code=code)).secret
         self.secrets[who] = secret
-        self._actors[who] = self.portal.call(CheckSession(secret=secret, portal=portal)).actor
+        self.refresh(who)
 
     def _set_up_office(self):
         call, today = self.call, clock.today()

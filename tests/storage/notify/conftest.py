@@ -6,11 +6,13 @@ from collections.abc import Iterator
 
 import pytest
 
+from services.chassis.db.transaction import begin
 from services.identity.contract.events.people import PersonChanged
 from services.notify.delivery import lanes
+from services.notify.delivery.store import preferences
 from services.notify.settings import addresses, seal_settings, text_pace
 from tests.storage.notify.case_events import approved
-from tests.storage.notify.driver import Driver, MailClient, Telephone
+from tests.storage.notify.driver import SYSTEM, Driver, MailClient, Telephone
 from tests.storage.notify.outside import Outside, outside
 
 
@@ -59,6 +61,8 @@ def known(driver: Driver) -> Driver:
             staff_roles=["caseworker"],
         )
     )
+    with begin(SYSTEM) as work:
+        preferences.put(work.session, "sara", new_work=False)
     driver.consume(approved())
     driver.deliver()
     driver.post.mails.clear()

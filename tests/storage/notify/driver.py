@@ -261,12 +261,11 @@ class Driver:
             "mobile": NORAS_MOBILE,
             "language": "nb",
             "firm_ids": ["muffe"],
+            "firms": [{"firm_id": "muffe", "utility": UTILITY, "roles": ["firm_admin"]}],
             "staff_of": [],
             "staff_roles": [],
         }
-        known = {**facts, **own}
-        posts = [{"utility": at, "roles": known["staff_roles"]} for at in known["staff_of"]]
-        self.consume(PersonChanged(**{"posts": posts, **known}))
+        self.consume(PersonChanged(**{**facts, **own}))
 
 
 def code_issued(code: str = CODE, *, expires_at: datetime | None = None) -> CodeIssued:

@@ -8,10 +8,10 @@ from fastapi import Body, Path, Request, Response
 
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Public
+from gateway.platform.session import Public
 from gateway.ui.forms import validate
 from gateway.ui.page import has_sms
-from services.chassis.messages import FieldError, InvalidRequest, Message
+from services.chassis.messages import Message
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.invitations import (
     AcceptInvitation,
@@ -59,10 +59,12 @@ async def answer_invitation(
         return await caller.call(ConfirmJoining(token=token, code=given.code))
     if caller.session and given.name is None:
         return await caller.call(AcceptInvitation(token=token))
-    if not has_sms(http):
-        details = {"token": token, **given.model_dump(include={"name", "password", "language"})}
+    details = given.model_dump(include={"name", "password", "language"}, exclude_none=True)
+    details["token"] = token
+    if not (given.mobile and has_sms(http)):
         return (await caller.call(validate(JoinWithoutMobile, details))).joined
-    return await caller.call(_newcomer(caller, token, given))
+    details |= {"mobile": given.mobile, "caller": caller.origin}
+    return await caller.call(validate(BeginJoining, details))
 
 
 @router.post(
@@ -71,18 +73,3 @@ async def answer_invitation(
 async def resend_joining_code(caller: Public, token: Token) -> Response:
     await caller.call(ResendJoiningCode(token=token, caller=caller.origin))
     return Response(status_code=202)
-
-
-def _newcomer(caller: Caller, token: str, given: InvitationAnswer) -> BeginJoining:
-    """Build the sign-up request of a new user. Raises InvalidRequest naming missing fields."""
-    missing = [name for name in ("name", "mobile", "password") if getattr(given, name) is None]
-    if given.name is None or given.mobile is None or given.password is None:
-        raise InvalidRequest(errors=[FieldError(field=name, code="missing") for name in missing])
-    return BeginJoining(
-        token=token,
-        name=given.name,
-        mobile=given.mobile,
-        password=given.password,
-        language=given.language,
-        caller=caller.origin,
-    )

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Response
+from fastapi import Query, Response
 
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to
+from gateway.ui.forms import validate
 from services.identity.contract.operations.invitations import (
     InviteUser,
     ListInvitations,
@@ -74,7 +75,9 @@ async def unlock_user(
 
 @router.delete("/firm/users/{person_id}", status_code=204, summary="Remove a user from the firm")
 async def remove_user(
-    caller: Annotated[Caller, access_to(RemoveUser, "contractor")], person_id: PathId
+    caller: Annotated[Caller, access_to(RemoveUser, "contractor")],
+    person_id: PathId,
+    successor_id: Annotated[str, Query(max_length=100)] = "",
 ) -> Response:
-    await caller.call(RemoveUser(person_id=person_id))
+    await caller.call(validate(RemoveUser, {"person_id": person_id, "successor_id": successor_id}))
     return Response(status_code=204)

@@ -46,12 +46,12 @@ async def answer(request: Request, caller: Public, token: str) -> Response:
         "password": form.data.get("password", ""),
         "language": form.text("language", caller.language),
     }
-    if not has_sms(request):
+    mobile = form.text("mobile")
+    if not (mobile and has_sms(request)):
         login = await submit(request, caller, JoinWithoutMobile, **details)
         response = redirect(f"/logg-inn/app?bevis={login.proof}")
         cookies.begin_attempt(response, login.attempt)
         return response
-    mobile = form.text("mobile")
     step = await submit(
         request, caller, BeginJoining, **details, mobile=mobile, caller=caller.origin
     )

@@ -132,7 +132,7 @@ def _values(form: PostedForm) -> dict[str, Any]:
         "admin": {
             "name": form.text("admin.name"),
             "email": form.text("admin.email"),
-            "mobile": form.text("admin.mobile") if "admin.mobile" in form.data else None,
+            "mobile": form.text("admin.mobile") or None,
             "password": form.data.get("password", ""),
             "language": form.text("admin.language", "nb"),
         },

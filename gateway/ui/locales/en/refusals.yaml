@@ -10,6 +10,8 @@ refusal_kind:
   unavailable: The portal is not responding right now. Try again shortly.
   late: The request timed out.
 refusal:
+  AccountDeactivated: The account is locked because it has not been used for a long time.
+  LockedByUtility: The utility has locked the user.
   InvalidRequest: Some fields need correcting.
   SignInRequired: You need to log in to do this.
   KeyReused: The same key has already been used for something else.
@@ -126,13 +128,15 @@ wait:
     one: one minute
     other: "{count} minutes"
 refusal_detail:
+  AccountDeactivated: Ask an administrator where you work to unlock it, or contact the utility.
+  LockedByUtility: Only the utility can change that. Contact them.
   Overtaken: Your text is still here. Compare it with the saved version, add what you want to keep, and save again.
   FreezesOverlap: It runs from {starts_at} to {ends_at}. Edit that period instead.
   TooManySends: "Try again in {wait}."
   TooManyTries: "Try again in {wait}."
   ActionNotOpen: The case may have changed since you opened it.
   WrongLogin: After several failed attempts, you must wait a while before the correct password will work. You can also select “Forgotten your password?” to set a new one.
-  BlockedByFirm: Your password is correct. Contact your firm's user administrator.
+  BlockedByFirm: Your password is correct. Contact your firm's user administrator or the utility.
   WrongCode: "Attempts left: {tries_left}."
   CodeExpired: Request a new code.
   LinkExpired: Request a new link.
@@ -150,4 +154,4 @@ refusal_detail:
   CsrfFailed: Reload the page and try again.
   AnswerLate: It may still have gone through. It is safe to try again.
   UnknownUtility: Choose a utility from the list.
-  FirmKnown: Ask the firm's administrator to add you as a user.
+  FirmKnown: Ask the firm's administrator to add you as a user. If there is none, contact the utility.

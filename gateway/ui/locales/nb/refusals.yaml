@@ -10,6 +10,8 @@ refusal_kind:
   unavailable: Portalen svarer ikke akkurat nå. Prøv igjen om litt.
   late: Vi fikk ikke svar i tide.
 refusal:
+  AccountDeactivated: Brukeren er sperret fordi den ikke har vært brukt på lenge.
+  LockedByUtility: Vannverket har sperret brukeren.
   InvalidRequest: Noen av feltene må rettes.
   SignInRequired: Du må logge inn for å gjøre dette.
   KeyReused: Den samme nøkkelen er allerede brukt til noe annet.
@@ -126,13 +128,15 @@ wait:
     one: ett minutt
     other: "{count} minutter"
 refusal_detail:
+  AccountDeactivated: Be en administrator der du jobber om å åpne den, eller kontakt vannverket.
+  LockedByUtility: Bare vannverket kan endre det. Ta kontakt med dem.
   Overtaken: Det du skrev, står her. Se hva som er lagret nå, ta med det du vil beholde, og lagre på nytt.
   FreezesOverlap: "Den varer fra {starts_at} til {ends_at}. Endre den i stedet."
   TooManySends: "Prøv igjen om {wait}."
   TooManyTries: "Prøv igjen om {wait}."
   ActionNotOpen: Saken kan ha endret seg siden du åpnet den.
   WrongLogin: Har du prøvd mange ganger, må du vente en stund før riktig passord virker. Du kan også velge «Glemt passord?» og lage et nytt.
-  BlockedByFirm: Passordet er riktig. Snakk med brukeradministratoren i foretaket.
+  BlockedByFirm: Passordet er riktig. Snakk med brukeradministratoren i foretaket, eller kontakt vannverket.
   WrongCode: "Du har {tries_left} forsøk igjen."
   CodeExpired: Be om en ny kode.
   LinkExpired: Be om en ny lenke.
@@ -150,4 +154,4 @@ refusal_detail:
   CsrfFailed: Last siden på nytt og prøv en gang til.
   AnswerLate: Det kan ha blitt gjort likevel. Du kan trygt prøve igjen.
   UnknownUtility: Velg et vannverk fra listen.
-  FirmKnown: Be foretakets administrator om å legge deg til som bruker.
+  FirmKnown: Be foretakets administrator om å legge deg til som bruker. Har dere ingen, kontakter du vannverket.

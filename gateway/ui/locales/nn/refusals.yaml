@@ -10,6 +10,8 @@ refusal_kind:
   unavailable: Portalen svarar ikkje akkurat no. Prøv igjen om litt.
   late: Vi fekk ikkje svar i tide.
 refusal:
+  AccountDeactivated: Brukaren er sperra fordi han ikkje har vore brukt på lenge.
+  LockedByUtility: Vassverket har sperra brukaren.
   InvalidRequest: Nokre av felta må rettast.
   SignInRequired: Du må logge inn for å gjere dette.
   KeyReused: Den same nøkkelen er alt brukt til noko anna.
@@ -126,13 +128,15 @@ wait:
     one: eitt minutt
     other: "{count} minutt"
 refusal_detail:
+  AccountDeactivated: Be ein administrator der du jobbar om å opne han, eller kontakt vassverket.
+  LockedByUtility: Berre vassverket kan endre det. Ta kontakt med dei.
   Overtaken: Det du skreiv, står her. Sjå kva som er lagra no, ta med det du vil behalde, og lagre på nytt.
   FreezesOverlap: "Ho varer frå {starts_at} til {ends_at}. Endre ho i staden."
   TooManySends: "Prøv igjen om {wait}."
   TooManyTries: "Prøv igjen om {wait}."
   ActionNotOpen: Saka kan ha endra seg sidan du opna ho.
   WrongLogin: Har du prøvd mange gonger, må du vente ei stund før rett passord verkar. Du kan òg velje «Gløymt passord?» og lage eit nytt.
-  BlockedByFirm: Passordet er rett. Snakk med brukaradministratoren i føretaket.
+  BlockedByFirm: Passordet er rett. Snakk med brukaradministratoren i føretaket, eller kontakt vassverket.
   WrongCode: "Du har {tries_left} forsøk igjen."
   CodeExpired: Be om ein ny kode.
   LinkExpired: Be om ei ny lenkje.
@@ -150,4 +154,4 @@ refusal_detail:
   CsrfFailed: Last sida på nytt og prøv ein gong til.
   AnswerLate: Det kan ha vorte gjort likevel. Du kan trygt prøve igjen.
   UnknownUtility: Vel eit vassverk frå lista.
-  FirmKnown: Be administratoren i føretaket om å leggje deg til som brukar.
+  FirmKnown: Be administratoren i føretaket om å leggje deg til som brukar. Har de ingen, kontaktar du vassverket.

@@ -39,8 +39,11 @@ class LetterExtended(LetterEvent):
 class SupplementSent(SentWithFiles):
     """The firm answered a deficiency letter; `complete` is true if no item remains open."""
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"sender"})
     letter: int
     complete: bool
+    sender: str = ""
+    """The name of the firm that sent it, which may not be the applicant. Empty if staff did."""
 
 
 class ItemsWaived(CaseEvent):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.chassis.messages.holdings import ListHoldingsRequest
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -19,3 +20,7 @@ class ListParked(ListParkedRequest):
 
 class ReplayParked(ReplayParkedRequest):
     """Retry a parked (dead-lettered) event."""
+
+
+class ListHoldings(ListHoldingsRequest):
+    """List what a person holds in the cases service. Raises RoleMissing."""

@@ -21,6 +21,7 @@ ObjectionKind = Literal[
     "owner_objected",
     "order_unknown",
     "order_guessed",
+    "firm_suspended",
 ]
 """Every answered opinion counts, because the portal cannot tell a yes from a no."""
 
@@ -30,7 +31,7 @@ ObjectionIds = Annotated[
 
 
 class Objection(Message):
-    """An opinion, unread message, supplement, owner's answer, or doubtful survey or order."""
+    """An opinion, message, supplement, owner's answer, suspension, or doubtful survey or order."""
 
     objection_id: str
     """The kind and the id of its source, joined by a colon. It changes with the content."""

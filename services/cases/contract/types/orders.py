@@ -142,6 +142,8 @@ class OrderView(Message):
     number: str
     case: CaseLink
     firm: FirmRef
+    firm_suspended: bool = False
+    """Whether the utility has suspended the firm. Only staff are told."""
     contact: PersonRef | None
     kind: OrderKind
     kind_title: Texts

@@ -27,8 +27,8 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     """Answer items of the open letter; the case waits on the firm until all are answered.
 
     Unsolicited material is added without affecting the clock. Raises CaseNotFound, RoleMissing,
-    ActionNotOpen, IntakeFrozen, UnknownItem, EmptyAnswer, AlreadyAnswered, DocumentNotReady, and
-    InvalidForm for an invalid field value.
+    ActionNotOpen, IntakeFrozen, UnknownItem, EmptyAnswer, AlreadyAnswered, DocumentNotReady,
+    NotYourPart, and InvalidForm for an invalid field value.
     """
     case = on_behalf.load(work, request)
     case.ensure_open("supplement")
@@ -37,6 +37,8 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         raise EmptyAnswer(errors=[FieldError(field="text", code="required")])
     if request.values and not request.answers:
         raise EmptyAnswer(errors=[FieldError(field="answers", code="required")])
+    if request.values:  # another firm on the case may change only what the letter asks about
+        case.ensure_applicant()
     before = case.row.form
     files = [*(each for answer in request.answers for each in answer.document_ids)]
     files = list(dict.fromkeys([*files, *request.document_ids, *scans]))
@@ -77,6 +79,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         complete=outcome == "complete",
         document_ids=files,
         replaced=replaced,
+        sender=work.actor.firm_name,
         record=record,
     )
     return case.view()

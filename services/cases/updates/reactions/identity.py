@@ -77,33 +77,37 @@ def _upsert_firm(event: FirmEvent, work: Work, status: str, **facts: Any) -> Non
 
 
 def on_person_changed(event: PersonChanged, work: Work) -> None:
-    """Store a person's new details, and unassign the cases of a caseworker who has left."""
+    """Store a person's name and rights."""
     facts = {
         "name": event.name,
-        "staff_of": event.staff_of,
-        "staff_roles": event.staff_roles,
+        "posts": {each.utility: each.roles for each in event.posts},
         "works_for": [
-            f"{place.firm_id}@{place.utility}"
+            f"{firm_id}@{place.utility}"
             for place in event.firms
             if not {*FIRM_WRITERS}.isdisjoint(place.roles)
+            for firm_id in (place.firm_id, *place.merged)
         ],
         "active": event.active,
     }
-    was_staff = identity.is_staff(work.session, event.person_id)
-    if identity.upsert_person(work.session, event.person_id, event.revision, facts):
-        batches.begin(work, "person", event.person_id)
-        if was_staff or event.staff_of:
-            work.emit(ReferenceDataChanged(kind="staff"))
+    _store_person(work, event, facts, event.successor_id)
 
 
 def on_person_erased(event: PersonErased, work: Work) -> None:
     """Erase a person's data; submitted cases retain the names recorded on them."""
-    erased = {"name": "", "staff_of": [], "staff_roles": [], "works_for": [], "active": False}
-    if identity.is_staff(work.session, event.person_id):
-        work.emit(ReferenceDataChanged(kind="staff"))
-    identity.upsert_person(work.session, event.person_id, event.revision, erased)
+    _store_person(work, event, {"name": "", "posts": {}, "works_for": [], "active": False})
     erasure.erase_person(work.session, event.person_id)
     inbox.erase_payloads(work.session, event.person_id)
+
+
+def _store_person(
+    work: Work, event: PersonChanged | PersonErased, facts: dict[str, Any], successor_id: str = ""
+) -> None:
+    """Store the person, and release what they have lost the right to."""
+    was_staff = identity.is_staff(work.session, event.person_id)
+    if identity.upsert_person(work.session, event.person_id, event.revision, facts):
+        batches.begin(work, "person", event.person_id, successor_id=successor_id)
+        if was_staff or facts["posts"]:
+            work.emit(ReferenceDataChanged(kind="staff"))
 
 
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:

@@ -16,16 +16,15 @@ from services.cases.model import (
     QueueLayout,
     SavedView,
     Unit,
-    Zone,
 )
-from services.cases.store import absences, case_types, drafts
+from services.cases.store import case_types, drafts
 
 ERASED_NAME = "–"
 """Placeholder for an erased name; the same as in the identity service."""
 
 
 def erase_person(session: Session, person_id: str) -> None:
-    """Delete a person's views, absences and memberships; blank their name in receipts and drafts.
+    """Delete a person's views and memberships; blank their name in receipts and drafts.
 
     Ids remain. Drafts are not archive records, because the utility has not received them.
     """
@@ -37,14 +36,8 @@ def erase_person(session: Session, person_id: str) -> None:
     session.execute(
         update(DraftChange).where(DraftChange.by_id == person_id).values(by_name=ERASED_NAME)
     )
-    session.execute(
-        update(Zone)
-        .where(Zone.default_caseworker_id == person_id)
-        .values(default_caseworker_id=None)
-    )
     for unit in session.scalars(select(Unit).where(Unit.member_ids.contains([person_id]))):
         unit.member_ids = [each for each in unit.member_ids if each != person_id]
-    absences.delete_for_person(session, person_id)
     _erase_prefilled(session, person_id)
     _erase_in_drafts(session, person_id)
 

@@ -1,4 +1,4 @@
-"""Queries for the cases that still need updating after their firm or caseworker changed."""
+"""Queries for pending updates, and the cases that still need one after their firm changed."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ from sqlalchemy import ColumnElement, and_, or_, select, tuple_
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
-from services.cases.domain.statuses import ENDED
-from services.cases.model import Case, CaseParty, CaseUpdate, KnownFirm, KnownPerson, PreviousFirm
+from services.cases.model import Case, CaseParty, CaseUpdate, KnownFirm, PreviousFirm
 from services.cases.model.updates import Changed
 from services.cases.store.parties import CURRENT
 
@@ -87,21 +86,6 @@ def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
         if len(found) < BATCH_SIZE:
             found |= dict.fromkeys(session.scalars(query.limit(BATCH_SIZE)))
     return list(found)
-
-
-def find_of_caseworker_who_left(session: Session, person_id: str) -> Sequence[str]:
-    """Return a person's open or unanswered cases at utilities where they are not a caseworker."""
-    person = session.get_one(KnownPerson, person_id, populate_existing=True)
-    handles = person.active and "caseworker" in person.staff_roles
-    return session.scalars(
-        select(Case.id)
-        .where(
-            Case.caseworker_id == person_id,
-            or_(Case.status.not_in(ENDED), Case.asked_at.is_not(None)),
-            Case.utility.not_in(person.staff_of if handles else []),
-        )
-        .limit(BATCH_SIZE)
-    ).all()
 
 
 def _is_of(firm: KnownFirm) -> ColumnElement[bool]:

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.chassis.messages import Nothing
 from services.chassis.norway import mask_phone
-from services.chassis.settings import settings
 from services.identity.accounts.invitation import (
     join,
 )
@@ -86,8 +85,6 @@ def confirm_joining_and_log_in(request: ConfirmJoiningAndLogIn, work: Work) -> O
 
 def join_without_mobile(request: JoinWithoutMobile, work: Work) -> JoinedWithoutFactor:
     """Create the account. The invitation proves the mailbox, so no enrolment link is mailed."""
-    if settings().has_sms:
-        raise InvalidRequest(errors=[FieldError(field="mobile", code="missing")])
     invitation = invitations.get_open(work.session, request.token, work.now)
     validate_password(request.password, personal=(request.name, invitation.email), common=is_common)
     invitation.password = hashing.hash_password(request.password)

@@ -101,7 +101,7 @@ def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
     """
     editor = edit_staff_position(work, request.person_id)
     ensure_not_self(work.actor, request.person_id)
-    editor.end("removed")
+    editor.end("removed", request.successor_id)
     return Nothing()
 
 

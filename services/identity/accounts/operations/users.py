@@ -67,7 +67,7 @@ def lock_user(request: LockUser, work: Work) -> UserRow:
     """
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_not_self(work.actor, request.person_id)
-    editor.lock(may_be_last=work.actor.audience != "contractor")
+    editor.lock()
     return user_row(editor.member)
 
 
@@ -90,9 +90,15 @@ def remove_user(request: RemoveUser, work: Work) -> Nothing:
     The account is retained, since other firms and signed documents may refer to it. Raises
     UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
     """
-    editor = edit_firm_membership(work, request.person_id, request.firm_id)
-    ensure_not_self(work.actor, request.person_id)
-    editor.end("removed")
+    here, person_id = work.actor.utility, request.person_id
+    editors = {
+        utility: edit_firm_membership(work, person_id, request.firm_id, utility)
+        for utility in sorted({here, *request.also_at})  # the order prevents deadlocks
+    }
+    ensure_not_self(work.actor, person_id)
+    editors.pop(here).end("removed", request.successor_id)
+    for editor in editors.values():
+        editor.end("removed")
     return Nothing()
 
 

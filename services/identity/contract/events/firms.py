@@ -124,6 +124,20 @@ class FirmLinkIssued(Event):
     firm_name: str
 
 
+class FirmAddressReplaced(Event):
+    """One of a firm's addresses was replaced. The former address, `email`, is notified."""
+
+    aggregate_kind: ClassVar[str] = "firm"
+    aggregate_field: ClassVar[str] = "firm_id"
+    unaudited: ClassVar[frozenset[str]] = frozenset({"email", "new_email"})
+
+    firm_id: str
+    firm_name: str
+    email: str
+    new_email: str
+    language: Language
+
+
 class FirmMerged(FirmEvent):
     """A firm was merged into the firm `into` at this utility.
 

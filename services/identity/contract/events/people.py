@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Any, ClassVar
+
+from pydantic import model_validator
 
 from services.identity.contract.events.aggregates import PersonEvent
 from services.identity.contract.types.enums import Language
@@ -16,7 +18,7 @@ class PersonChanged(PersonEvent):
     identified from it.
     """
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"name", "email", "mobile"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"name", "email", "mobile", "successor_id"})
 
     person_id: str
     revision: int
@@ -32,3 +34,14 @@ class PersonChanged(PersonEvent):
     """The firms in `firm_ids` with utility and roles. Firm membership is per utility."""
     posts: list[StaffPost] = []
     """The person's staff roles at each utility."""
+    successor_id: str = ""
+    """Who takes over what the person has lost with this change, wherever they have the right."""
+
+    @model_validator(mode="before")
+    @classmethod
+    def _with_posts(cls, data: Any) -> Any:
+        """Read an event from before `posts`, which gave the same roles at every utility."""
+        if not isinstance(data, dict) or "posts" in data:
+            return data
+        roles = data.get("staff_roles")
+        return {**data, "posts": [{"utility": x, "roles": roles} for x in data.get("staff_of", ())]}

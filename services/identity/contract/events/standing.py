@@ -25,6 +25,19 @@ class StandingChanged(PersonEvent):
     language: Language
 
 
+class SuccessorChosen(PersonEvent):
+    """A person was chosen to take over from a removed colleague, and is notified."""
+
+    unaudited: ClassVar[frozenset[str]] = frozenset({"email", "name"})
+    person_id: str
+    name: str
+    """The colleague's name."""
+    firm_id: str
+    place: str
+    email: str
+    language: Language
+
+
 class PhoneReleaseAsked(PersonEvent):
     """An administrator requested removal of a staff member's lost phone.
 

@@ -158,9 +158,9 @@ class ConfirmJoiningAndLogIn(Command[OpenedSession]):
 
 
 class JoinWithoutMobile(Command[JoinedWithoutFactor]):
-    """Create an invitee's account on a site without SMS.
+    """Create an invitee's account, with an authenticator app to be set up instead of SMS.
 
-    Raises LinkExpired, AccountExists, WeakPassword, and InvalidRequest if the site has SMS.
+    Raises LinkExpired, AccountExists, WeakPassword.
     """
 
     access = PUBLIC

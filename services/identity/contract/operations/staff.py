@@ -85,6 +85,8 @@ class RemoveStaff(Command[Nothing]):
     access = staff("administrator")
 
     person_id: str
+    successor_id: str = ""
+    """The caseworker who takes over the person's open cases and zones."""
 
 
 class AskStaffPhoneRelease(Command[PhoneReleaseRow]):

@@ -74,7 +74,7 @@ class EndRememberedSessions(Command[UserRow]):
 
 
 class UnlockUser(Command[UserRow]):
-    """Restore a locked user's access to the firm."""
+    """Restore a locked user's access to the firm. Raises LockedByUtility."""
 
     access = firm("firm_admin") | staff(*FIRM_MANAGERS)
 
@@ -83,12 +83,21 @@ class UnlockUser(Command[UserRow]):
 
 
 class RemoveUser(Command[Nothing]):
-    """Remove a user from the firm. Raises LastAdministrator, OwnAccount, UserNotFound."""
+    """Remove a user from the firm.
+
+    Raises LastAdministrator, LockedByUtility, OwnAccount, UserNotFound.
+    """
 
     access = firm("firm_admin") | staff(*FIRM_MANAGERS)
 
     person_id: str
     firm_id: str = ""
+    successor_id: str = ""
+    """The colleague who takes over the user's open cases, orders and sign-ups."""
+    also_at: Annotated[
+        list[Annotated[str, Field(max_length=100), OneLine]], Field(max_length=50)
+    ] = []
+    """Other utilities to remove the user at. The caller must be the firm's administrator there."""
 
 
 class LeaveFirm(Command[Nothing]):

@@ -19,6 +19,8 @@ class FirmPlace(BaseModel):
     firm_id: str
     utility: str
     roles: list[str]
+    merged: list[str] = []
+    """The ids of the firms merged into this one, whose cases may not have been moved yet."""
 
 
 class StaffPost(BaseModel):

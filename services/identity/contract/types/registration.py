@@ -45,7 +45,7 @@ class NewAdmin(Message):
     name: Name
     email: Email
     mobile: Mobile | None = None
-    """Required, except on a site without SMS, where it is ignored."""
+    """Without one, the first login sets up an authenticator app. Ignored on a site without SMS."""
     password: NewPassword
     language: Language = "nb"
 
@@ -55,7 +55,7 @@ class RegistrationReceipt(Message):
 
     registration_id: str
     mobile_proven: bool = False
-    """True from the start on a site without SMS."""
+    """True from the start if there is no number to verify."""
     email_proven: bool = False
     hint: str = ""
     firm_status: FirmStatus = "registering"

@@ -36,6 +36,8 @@ class UserRow(Message):
     firm_id: str
     firm_name: str
     state: UserState
+    locked_by_utility: bool = False
+    """Whether the utility has locked the user. The firm can then neither unlock nor remove them."""
     seen_at: datetime | None
     """Last login."""
     warnings: list[AccountWarning]

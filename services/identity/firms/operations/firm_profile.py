@@ -9,7 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.keyed_hash import same
 from services.identity.catalogue.trades import ensure_professions, offered
 from services.identity.contract.errors import LinkExpired
-from services.identity.contract.events.firms import FirmChanged, FirmRegistered
+from services.identity.contract.events.firms import FirmAddressReplaced, FirmChanged, FirmRegistered
 from services.identity.contract.operations.firm_profile import (
     AskUtility,
     ConfirmFirm,
@@ -87,6 +87,15 @@ def prove_address(request: ProveAddress, work: Work) -> ProvenAddress:
     change = addresses.lock_change(work.session, known, request.purpose, work.now)
     if not same(change.token_hash, record.token_hash(f"address:{request.purpose}", request.token)):
         raise LinkExpired
+    if former := getattr(known, addresses.COLUMNS[request.purpose]):
+        replaced = FirmAddressReplaced(
+            firm_id=known.firm_id,
+            firm_name=known.name,
+            email=former,
+            new_email=change.email,
+            language=known.language,
+        )
+        work.emit(replaced, utility=known.utility)
     setattr(known, addresses.COLUMNS[request.purpose], change.email)
     work.session.delete(change)
     addresses.clear_bounce(work.session, known, request.purpose)
@@ -187,6 +196,7 @@ def _send_verification(work: Work, record: FirmRecord, purpose: AddressPurpose, 
         purpose=purpose,
         email=email,
         token_hash=record.token_hash(f"address:{purpose}", token),
+        asked_by=work.actor.user_id,
         asked_at=work.now,
         expires_at=expires_at,
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.chassis import ids
 from services.chassis.db.work import Work
 from services.chassis.keyed_hash import same
-from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.chassis.messages import Nothing
 from services.chassis.norway import mask_phone
 from services.chassis.seal import seal
 from services.chassis.settings import settings
@@ -65,8 +65,6 @@ def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
     ensure_may_register(work, orgnr, request.utility)
     ensure_firm_name(request.firm.name, registered_name(work, orgnr), "firm.name")
     admin = request.admin
-    if admin.mobile is None and settings().has_sms:
-        raise InvalidRequest(errors=[FieldError(field="admin.mobile", code="missing")])
     validate_password(admin.password, personal=(admin.name, admin.email), common=is_common)
     password = hashing.hash_password(admin.password)
     sends.claim_before_password(work, request.caller.address)
@@ -149,7 +147,7 @@ def _create(
         person_id=account.person_id if account else ids.new_id(),
         name=admin.name,
         email=admin.email,
-        mobile=admin.mobile if settings().has_sms else "",
+        mobile=(settings().has_sms and admin.mobile) or "",
         password=password,
         language=admin.language,
         link_hash=registrations.link_hash(registration_id, token),

@@ -57,6 +57,7 @@ def _move_people(session: Session, source: FirmAtUtility, into: FirmAtUtility) -
             session.add(there)
         there.roles = sorted({*there.roles, *membership.roles})
         there.locked_at = there.locked_at or membership.locked_at
+        there.locked_by_utility = there.locked_by_utility or membership.locked_by_utility
         session.delete(membership)
     session.flush()
     return [membership.person_id for membership in memberships]

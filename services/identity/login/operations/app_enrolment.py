@@ -1,8 +1,9 @@
-"""RPC operations that enrol an authenticator app at login, on a site without SMS."""
+"""RPC operations that enrol an authenticator app at login, instead of a mobile number."""
 
 from __future__ import annotations
 
 from services.chassis.db.work import Work
+from services.chassis.settings import settings
 from services.identity.contract.errors import LinkExpired, LoginExpired, LoginNotAllowed
 from services.identity.contract.events.factors import FactorChanged
 from services.identity.contract.operations.login import BeginAppEnrolment, ConfirmAppEnrolment
@@ -47,10 +48,14 @@ def confirm_app_enrolment(request: ConfirmAppEnrolment, work: Work) -> OpenedSes
 
 def _resume(request: BeginAppEnrolment | ConfirmAppEnrolment, work: Work) -> PendingLogin:
     """Load the login, and lock its account, which must still have no second factor."""
-    login = PendingLogin.resume(work, request.attempt, "enrol_app")
+    login = PendingLogin.resume(work, request.attempt)
+    if login.attempt.next == "factor":
+        raise LoginExpired
     if not login.proves_address(request.proof):
         raise LinkExpired
     person_id = Account.lock(work, login.person.person_id).person.person_id
+    if login.person.mobile and settings().has_sms:
+        raise LoginExpired  # another login has enrolled it meanwhile
     app = totps.of_person(work.session, person_id)
     if app and (app.confirmed_at or app.begun_at > login.attempt.created_at):
         raise LoginExpired  # the key belongs to a later login

@@ -7,7 +7,6 @@ from typing import Literal
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.identity.contract.errors import (
-    BlockedByFirm,
     LinkExpired,
     LoginExpired,
     WrongLogin,
@@ -24,7 +23,7 @@ from services.identity.contract.operations.login import (
 )
 from services.identity.contract.types.factors import PasskeyOptions
 from services.identity.contract.types.login import LoginOptions, LoginStep, OpenedSession
-from services.identity.login.admission import is_blocked_by_firm
+from services.identity.login.admission import why_locked
 from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.login.store import devices
 from services.identity.model.people import Person
@@ -52,7 +51,7 @@ def begin_login(request: BeginLogin, work: Work) -> LoginStep:
     An unknown address, a wrong password and lack of access to the portal all do the same work and
     raise WrongLogin. Failures from a known browser are counted separately and never disable the
     password. While an address is throttled the password is not compared, because hashing costs 80
-    ms. Raises TooManySends and BlockedByFirm only after a correct password.
+    ms. Raises TooManySends, and says why an account is locked, only after a correct password.
     """
     utilities.get(work.session, request.utility)
     person = people.find_by_email(work.session, request.email)
@@ -63,10 +62,9 @@ def begin_login(request: BeginLogin, work: Work) -> LoginStep:
     )
     may_try = guards.claim(work.session, subject, work.now, disables=not known_browser) is not None
     if person is None or not (may_try and right and may_use_portal(work, person, request.portal)):
-        _record_refusal(request, work, person, "password" if may_try else "locked")
-        if person and may_try and right and is_blocked_by_firm(work, person, request.portal):
-            raise BlockedByFirm
-        raise WrongLogin
+        locked = why_locked(work, person, request.portal) if person and may_try and right else None
+        _record_refusal(request, work, person, "password" if may_try and not locked else "locked")
+        raise locked or WrongLogin
     guards.record_success(work.session, subject, work.now)
     context = LoginContext(
         request.portal,

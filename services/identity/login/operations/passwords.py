@@ -59,7 +59,7 @@ def reset_password(request: ResetPassword, work: Work) -> Nothing:
     """
     link = resets.use(work.session, request.token, work.now)
     account = Account.lock(work, link.person_id)
-    if not account.person.active:
+    if not (account.person.active or account.person.deactivated_at):
         raise LinkExpired
     account.set_password(request.password, how="reset", utility=link.utility)
     for given in get_args(PasswordGiven):

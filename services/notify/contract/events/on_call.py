@@ -34,12 +34,14 @@ class OnCallChanged(Event):
 
     aggregate_kind: ClassVar[str] = "on_call"
     aggregate_field: ClassVar[str] = "utility_id"
-    unaudited: ClassVar[frozenset[str]] = frozenset({"phones", "shifts"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"phones", "shifts", "people"})
 
     utility_id: str
     revision: int
     phones: list[str]
     shifts: list[PhonesFrom] = []
+    people: list[str] = []
+    """The ids of everyone with a present or coming shift, however far ahead."""
 
     def phones_at(self, now: datetime) -> tuple[str, ...]:
         """Return the phone numbers to call at `now`, in order."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.chassis.messages.holdings import ListHoldingsRequest
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -45,3 +46,7 @@ class ListTrail(ListTrailRequest):
 
 class FollowAuditLog(FollowAuditLogRequest):
     """Follow the notify service's audit log."""
+
+
+class ListHoldings(ListHoldingsRequest):
+    """List what a person holds in the notify service. Raises RoleMissing."""

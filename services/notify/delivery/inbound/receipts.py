@@ -8,7 +8,7 @@ from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import message, word
 from services.notify.delivery.model.deliveries import Delivery
-from services.notify.directory.store import Recipient
+from services.notify.delivery.recipients import Recipient
 
 RECEIPT_KEYS = ("reply_unread", "reply_taken", "reply_partly_taken")
 """The keys of the receipt messages.

@@ -106,9 +106,10 @@ def _listed(items: Sequence[ItemView]) -> str:
 
 
 def supplement(event: deficiencies.SupplementSent, language: Language) -> Words:
-    """Return how completely the supplement answers the deficiency letter."""
+    """Return how completely the supplement answers the deficiency letter, and who sent it."""
     answered = "complete" if event.complete else "partial" if event.letter else "free"
-    return {"completeness": word(f"completeness.{answered}", language)}
+    sender = event.sender or event.applicant.name
+    return {"completeness": word(f"completeness.{answered}", language), "firm": sender}
 
 
 def following(event: life.CaseFollowed, language: Language) -> Words:

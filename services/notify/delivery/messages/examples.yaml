@@ -3,6 +3,7 @@ rule: Bytte av vanlig vannmåler
 version: "2"
 unit: Drift
 absent: Grete Godkjenner
+address: ny@rorlegger.example
 advice: {nb: Tapp kaldt vann til det er klart., nn: Tapp kaldt vatn til det er klart., en: Let cold water run until it is clear.}
 answer: {nb: takket ja, nn: takka ja, en: said yes}
 appeal: {nb: Dere kan klage på vedtaket til og med 3. april., nn: De kan klage på vedtaket til og med 3. april., en: You can appeal until 3 April.}

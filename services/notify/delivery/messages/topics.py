@@ -32,6 +32,7 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
         "phone_",
         "recovery_",
         "staff_",
+        "successor_",
         "step_up_",
         "webhook_",
     ),

@@ -60,6 +60,10 @@ class Delivery(Base):
     urgency: Mapped[Urgency] = mapped_column(Text)
     person_id: Mapped[str | None]
     recipient: Mapped[str]
+    capacity: Mapped[dict[str, Any] | None]
+    """The `Capacity` that the recipient must hold at send time; NULL for a fixed address."""
+    holder_revision: Mapped[int | None]
+    """While the person or firm has this revision, the capacity need not be resolved again."""
     language: Mapped[str]
     values: Mapped[dict[str, Any]]
     sealed: Mapped[str | None]

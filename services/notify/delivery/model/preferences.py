@@ -41,4 +41,6 @@ class Gathered(Base):
     message: Mapped[str]
     language: Mapped[str]
     values: Mapped[dict[str, Any]]
+    capacity: Mapped[dict[str, Any] | None]
+    """See `Delivery.capacity`. NULL if release 0.5 stored the item."""
     due_at: Mapped[datetime]

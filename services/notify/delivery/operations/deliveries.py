@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Literal
 
+from services.chassis import tracing
 from services.chassis.db.cursors import paginate
 from services.chassis.db.wording import current_wordings
 from services.chassis.db.work import Work
@@ -138,21 +140,15 @@ def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
     if not _may_be_resent(row):
         raise NotSentAgain
     row.resent_at = work.now
-    key = deliveries.recipient_key(row)
-    again = NewDelivery(
+    again = replace(
+        NewDelivery.copy_of(row),
         cause=f"{row.cause}:again:{row.id}",
-        to=key,
-        utility=row.utility,
-        channel=row.channel,
-        message=row.message,
-        urgency=row.urgency,
-        recipient=_current_address(work, key, row),
-        language=row.language,
-        values=row.values,
         trace=work.trace,
-        person_id=row.person_id,
-        case_id=row.case_id,
+        traceparent=tracing.traceparent(),
         expires_at=work.now + DEFAULT_LIFETIME,
+        subject=None,
+        while_case=None,
+        while_status=None,
     )
     send(work, [again])
     work.record("delivery_resent", chain=f"delivery:{row.id}", facts={"message": row.message})
@@ -163,13 +159,6 @@ def _may_be_resent(row: Delivery) -> bool:
     """A failed delivery can be resent once, unless it held a secret, which has been erased."""
     kind = messages().get(row.message)
     return row.state == "failed" and row.resent_at is None and kind is not None and not kind.secret
-
-
-def _current_address(work: Work, key: str, row: Delivery) -> str:
-    kind, _, id = key.partition(":")
-    person, firms = (id if kind == "person" else None), ([id] if kind == "firm" else [])
-    known = contacts.find(work.session, row.utility, person=person, firms=firms)
-    return (known[0].address(row.channel) if known else "") or row.recipient
 
 
 def list_messages(request: ListMessages, work: Work) -> MessageKeys:

@@ -23,7 +23,7 @@ def get_preferences(_request: GetPreferences, work: Work) -> Preferences:
         else preferences.defaults()
     )
     if wishes.new_work is None and work.actor.audience == "operator":
-        wanting = preferences.wanting_new_work(work.session, work.actor.utility, *work.actor.roles)
+        wanting = preferences.wanting_new_work(work.session, work.actor.utility)
         is_on = any(each.person_id == work.actor.user_id for each in wanting)
         wishes = wishes.model_copy(update={"new_work": is_on})
     always = {key: kind for key, kind in messages().items() if _is_mandatory(kind)}

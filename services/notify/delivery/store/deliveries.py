@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from datetime import datetime, timedelta
-from typing import Any, Literal
+from typing import Any, Literal, Self
 
 from sqlalchemy import func, or_, select, update
 from sqlalchemy.orm import Session
@@ -36,6 +36,8 @@ class NewDelivery:
     values: Mapping[str, str]
     trace: str
     person_id: str | None = None
+    capacity: Mapping[str, Any] | None = None
+    holder_revision: int | None = None
     sealed: str | None = None
     subject: str | None = None
     expires_at: datetime | None = None
@@ -43,6 +45,11 @@ class NewDelivery:
     while_case: str | None = None
     while_status: str | None = None
     traceparent: str | None = field(default_factory=tracing.traceparent)
+
+    @classmethod
+    def copy_of(cls, row: Delivery) -> Self:
+        stored = (each.name for each in fields(cls) if each.name != "to")
+        return cls(to=recipient_key(row), **{name: getattr(row, name) for name in stored})
 
     def row(self) -> dict[str, Any]:
         """Return the column values, with a `dedup_key` made of cause, recipient and channel."""
@@ -95,10 +102,11 @@ class Task:
 _ADD = """
 INSERT INTO delivery (id, dedup_key, cause, utility, channel, message, urgency, person_id,
     recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
-    trace, traceparent, state, attempts, execute_after, created_at, updated_at)
+    capacity, holder_revision, trace, traceparent, state, attempts, execute_after,
+    created_at, updated_at)
 SELECT id, dedup_key, cause, utility, channel, message, urgency, person_id,
     recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
-    trace, traceparent, 'waiting', 0, execute_after, %(at)s, %(at)s
+    capacity, holder_revision, trace, traceparent, 'waiting', 0, execute_after, %(at)s, %(at)s
 FROM json_populate_recordset(NULL::delivery, %(rows)s)
 WHERE NOT EXISTS (SELECT 1 FROM delivery WHERE cause = %(unless_cause)s)
 ON CONFLICT (dedup_key) DO NOTHING RETURNING true
@@ -161,17 +169,24 @@ EXISTS (SELECT FROM account_fault WHERE account = channel AND probe_at > %(now)s
     AND NOT (urgency = 'code' AND delivery.problem IS NULL AND tried_at <= %(rested)s))
 """
 """SQL condition: the delivery's channel is paused, and it is neither due as a probe nor expired."""
+_IS_UNCHANGED = """
+(capacity IS NULL OR holder_revision = coalesce(
+    (SELECT revision FROM contact WHERE contact.person_id = delivery.person_id),
+    (SELECT revision FROM firm_contact AS firm
+        WHERE firm.utility = delivery.utility AND firm.firm_id = capacity ->> 'firm_id')))
+"""
+"""SQL condition: nothing about the recipient has changed since the delivery was addressed."""
 _NEXT = f"""
 WITH due AS (
     SELECT id AS delivery_id, state = 'waiting' AND expires_at > %(now)s
-        AND subject IS NULL AND while_case IS NULL
+        AND subject IS NULL AND while_case IS NULL AND {_IS_UNCHANGED}
         AND NOT EXISTS (SELECT FROM account_fault WHERE account = channel)
         AND (channel = 'email' OR urgency = 'code') AND strpos(utility, '-') = 0 AS is_ready,
         execute_after AS due_at
     FROM delivery
     WHERE urgency = %(urgency)s AND execute_after <= %(now)s AND NOT {_IS_HELD}
     ORDER BY execute_after LIMIT %(at_once)s FOR UPDATE SKIP LOCKED
-)"""  # noqa: S608 - joins two constants
+)"""  # noqa: S608 - joins constants
 _TAKE_NEXT = _NEXT + _TAKE
 _THIS = "WITH due AS (SELECT %(id)s AS delivery_id, true AS is_ready, now() AS due_at)"
 
@@ -312,3 +327,9 @@ def list_page(
     if before:
         query = query.where(Delivery.id < before)
     return session.scalars(query.order_by(Delivery.id.desc()).limit(limit)).all()
+
+
+def lock_waiting(session: Session, person_id: str) -> Sequence[Delivery]:
+    """Lock and return the deliveries to a person that wait to be sent."""
+    theirs = select(Delivery).filter_by(person_id=person_id, state="waiting")
+    return session.scalars(theirs.order_by(Delivery.id).with_for_update()).all()

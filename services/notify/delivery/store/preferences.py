@@ -6,16 +6,16 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
-from services.chassis.db.planned import run_planned
 from services.chassis.messages import is_practice
 from services.notify.contract.types.preferences import Wishes
 from services.notify.delivery.model.preferences import Gathered, Preference
 from services.notify.delivery.rules.daytime import Daytime
-from services.notify.directory.store import FIND, Recipient
+from services.notify.directory.model import Contact
+from services.notify.directory.store import is_staff
 from services.notify.settings import text_hours
 
 
@@ -33,44 +33,20 @@ def daytime_of(session: Session, person_id: str | None) -> Daytime | None:
     return Daytime(own.quiet_until, own.quiet_from, working_days_only=own.quiet_days_off)
 
 
-_NEW_WORK = """
-WITH staff AS (
-    SELECT contact.*, post FROM contact, jsonb_array_elements(posts) AS post
-    WHERE active AND posts <> '[]' AND post ->> 'utility' = %(utility)s::text
-)
-SELECT 'person:' || person_id, language, email, '', person_id, true
-FROM staff LEFT JOIN preference USING (person_id)
-WHERE post -> 'roles' ?| %(roles)s::text[]
-    AND coalesce(new_work, (SELECT count(*) FROM staff) <= %(small)s::integer)
-ORDER BY person_id
-"""
-_NEW_CASE = f"""
-SELECT true, * FROM ({_NEW_WORK}) AS staff UNION ALL SELECT false, * FROM ({FIND}) AS applicant
-ORDER BY person_id
-"""  # noqa: S608 - joins two constants
 SMALL_OFFICE = 3
 
 
-def wanting_new_work(session: Session, utility: str, *roles: str) -> list[Recipient]:
-    """Return the staff with any of these roles who get a mail about new work."""
+def wanting_new_work(session: Session, utility: str) -> Sequence[Contact]:
+    """Return the staff who get a mail about new work. In a small office, that is the default."""
     if is_practice(utility):
         return []
-    given = {"utility": utility, "roles": list(roles), "small": SMALL_OFFICE}
-    return [Recipient(*row) for row in run_planned(session, _NEW_WORK, given)]
-
-
-def of_new_case(
-    session: Session, utility: str, person_id: str | None, firm_id: str
-) -> tuple[list[Recipient], list[Recipient]]:
-    """Return the contact person and the firm, and the caseworkers who get a mail about new work.
-
-    It is one statement, since it runs for every case.
-    """
-    office = {"utility": utility, "roles": ["caseworker"], "small": SMALL_OFFICE}
-    applicant = {"people": [person_id] if person_id else [], "firms": [firm_id]}
-    rows = run_planned(session, _NEW_CASE, office | applicant)
-    staff = [Recipient(*row) for is_staff, *row in rows if is_staff and not is_practice(utility)]
-    return [Recipient(*row) for is_staff, *row in rows if not is_staff], staff
+    staff = select(func.count()).where(is_staff(utility)).correlate(None).scalar_subquery()
+    return session.scalars(
+        select(Contact)
+        .outerjoin(Preference, Preference.person_id == Contact.person_id)
+        .where(is_staff(utility), func.coalesce(Preference.new_work, staff <= SMALL_OFFICE))
+        .order_by(Contact.person_id)
+    ).all()
 
 
 def put(session: Session, person_id: str, **values: Any) -> None:
@@ -115,6 +91,11 @@ def take_due(session: Session, at: datetime) -> Sequence[Gathered]:
 
 
 def erase(session: Session, person_id: str) -> None:
-    """Delete a person's preferences and pending digest items."""
+    """Delete a person's preferences."""
     session.execute(delete(Preference).where(Preference.person_id == person_id))
-    session.execute(delete(Gathered).where(Gathered.person_id == person_id))
+
+
+def take_all(session: Session, person_id: str) -> Sequence[Gathered]:
+    """Remove and return a person's digest items, due or not."""
+    theirs = delete(Gathered).where(Gathered.person_id == person_id)
+    return session.scalars(theirs.returning(Gathered)).all()

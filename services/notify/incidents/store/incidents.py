@@ -379,3 +379,10 @@ def _change(
         changed = update(Incident).where(Incident.reference == these).values(values)
         session.execute(changed, execution_options={"synchronize_session": False})
     return references
+
+
+def list_held_by(session: Session, person_id: str) -> Sequence[Incident]:
+    """Return the unclosed incidents that the person is responsible for, at all utilities."""
+    theirs = select(Incident).filter_by(acknowledged_by_id=person_id, part_of=None)
+    open_ones = theirs.where(Incident.state != "resolved").order_by(Incident.reference)
+    return session.scalars(open_ones).all()

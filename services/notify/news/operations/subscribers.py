@@ -18,7 +18,7 @@ from services.notify.contract.operations.news_readers import (
 from services.notify.contract.types.news import NewsReaders
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
-from services.notify.directory.store import Recipient
+from services.notify.delivery.recipients import Recipient
 from services.notify.news.model import NewsReader
 from services.notify.news.store import subscribers as news_readers
 

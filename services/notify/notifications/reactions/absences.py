@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.cases.contract.events.absences import StandInBegan
 from services.chassis.db.work import Work
 from services.chassis.i18n import last_day, show_date
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, enqueue, links
 
 
 def on_stand_in_began(event: StandInBegan, work: Work) -> None:
@@ -13,7 +13,7 @@ def on_stand_in_began(event: StandInBegan, work: Work) -> None:
     enqueue.queue_message(
         work,
         "stand_in_began",
-        enqueue.active_person(work, event.stand_in.person_id),
+        [capacities.in_role(event.stand_in.person_id, "approver")],
         lambda language: {
             "absent": event.name,
             "day": show_date(last_day(event.ends_at), language),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
 from typing import Any
 
 from sqlalchemy import update
@@ -33,7 +32,6 @@ from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import CaseParty
-from services.notify.directory.store import Recipient
 from services.notify.incidents.urgent_work import (
     link_to_incident,
     notify_documentation_owed,
@@ -45,12 +43,11 @@ from services.notify.notifications.case_events import (
     Notification,
     contact,
     firm,
-    recipients_of_new_case,
 )
 from services.notify.notifications.completion_events import COMPLETION_NOTIFICATIONS
 from services.notify.notifications.order_events import ORDER_NOTIFICATIONS, orderer, zone
 from services.notify.notifications.owner_events import OWNER_NOTIFICATIONS, send_owner_link
-from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
+from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS
 from services.notify.privacy.personal_data import UNDER_WAY
 from services.notify.publishing.shut_offs import follow_order
 
@@ -115,13 +112,9 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
         follow_order(work, event)
     if isinstance(event, OwnerLinkIssued):
         send_owner_link(work, event)
-    known = recipients_of_new_case(work, event) if isinstance(event, life.CaseReceived) else {}
     for notification in _NOTIFICATIONS_BY_EVENT.get(type(event), ()):
         if notification.when(event):
-            to = (
-                known[notification.to] if notification.to in known else notification.to(work, event)
-            )
-            _notify(notification, event, work, to)
+            _notify(notification, event, work)
 
 
 def on_case_disposed(event: CaseDisposed, work: Work) -> None:
@@ -172,14 +165,13 @@ def _job(event: CaseEvent) -> Words:
     return {"place": place, "customer": event.customer, "own_reference": event.own_reference}
 
 
-def _notify(
-    notification: Notification[Any], event: CaseEvent, work: Work, to: Sequence[Recipient]
-) -> None:
+def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> None:
     """Queue one notification, with a link to the portal that its recipients use."""
-    to_staff = notification.to in (*STAFF, zone, handlers)
+    to_staff = notification.to in (*STAFF, zone)
     page = links.operator if to_staff else links.contractor
     named = message(notification.message).values
     job = _job(event) if _is_to_applicant(notification, event) else {}
+    side = ":staff" if to_staff else "" if job else ":other"
 
     def values(language: Language) -> Words:
         common = {
@@ -198,9 +190,9 @@ def _notify(
     enqueue.queue_message(
         work,
         notification.message,
-        to,
+        notification.to(event),
         values,
-        about=f"{enqueue.event_id(work)}:staff" if to_staff else "",
+        about=f"{enqueue.event_id(work)}{side}",
         case_id=event.case_id,
         while_status=notification.while_status(event) if notification.while_status else None,
     )

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from services.cases.contract.readers import FIRM_CORRESPONDENTS
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
 from services.chassis.logging import logger
@@ -20,15 +21,10 @@ from services.documents.contract.events import (
 from services.documents.contract.folders import is_case
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentPhoto
-from services.notify.delivery import links
-from services.notify.delivery.enqueue import (
-    RecipientUnknown,
-    active_person,
-    contact_and_firm,
-    contact_or_firm,
-    queue_message,
-)
+from services.notify.delivery import capacities, links
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, word
+from services.notify.delivery.recipients import RecipientUnknown
 from services.notify.directory import store as contacts
 from services.notify.directory.model import CaseParty
 from services.notify.incidents.locked_incident import LockedIncident
@@ -47,7 +43,7 @@ def on_document_published(event: DocumentPublished, work: Work) -> None:
     queue_message(
         work,
         "document_published",
-        contact_and_firm(work, party.contact_id, party.firm_id),
+        capacities.contact_and_firm(party.contact_id, party.firm_id, party.case_id),
         lambda language: {
             **_about_case(party, links.contractor(f"/saker/{event.case_id}"), language),
             "customer": party.customer,
@@ -67,10 +63,12 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     if not is_case(event.case_id) or event.direction != "incoming":
         return
     party = _party(work, event.case_id)
+    firm_id = event.firm_id or party.firm_id
+    uploader = capacities.for_firm(event.uploader_id, firm_id, party.case_id, FIRM_CORRESPONDENTS)
     queue_message(
         work,
         "document_rejected",
-        contact_or_firm(work, event.uploader_id or party.contact_id, party.firm_id),
+        [uploader] if party.firm_id else [],
         lambda language: {
             "filename": event.filename,
             "case": _name_case(party, language),
@@ -90,9 +88,9 @@ def on_document_withdrawn(event: DocumentWithdrawn, work: Work) -> None:
     if not is_case(event.case_id):
         return
     party, page = _party(work, event.case_id), f"/saker/{event.case_id}"
-    targets = {"staff": (active_person(work, party.caseworker_id), links.operator(page))}
+    targets = {"staff": ([capacities.on_case(None, event.case_id)], links.operator(page))}
     if event.sent_to_firm:
-        firm = contact_and_firm(work, party.contact_id, party.firm_id)
+        firm = capacities.contact_and_firm(party.contact_id, party.firm_id, party.case_id)
         targets["firm"] = (firm, links.contractor(page))
     for side, (recipients, link) in targets.items():
         queue_message(

@@ -9,6 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.i18n import show_date
 from services.chassis.norway import format_orgnr
 from services.identity.contract.events.firms import (
+    FirmAddressReplaced,
     FirmApproved,
     FirmChanged,
     FirmMerged,
@@ -20,12 +21,12 @@ from services.identity.contract.events.firms import (
     SuspensionLifted,
 )
 from services.identity.contract.types.firms import approval_expected_on
-from services.notify.delivery import links
-from services.notify.delivery.enqueue import active_person, queue_message
-from services.notify.delivery.store import preferences
+from services.notify.delivery import capacities, links
+from services.notify.delivery.capacities import Capacity
+from services.notify.delivery.enqueue import queue_message
+from services.notify.delivery.recipients import Recipient
 from services.notify.directory import store as contacts
 from services.notify.directory.model import FirmStanding
-from services.notify.directory.store import Recipient
 from services.notify.seminars.store import seminars
 from services.notify.webhooks import store as webhooks
 
@@ -37,7 +38,7 @@ def on_firm_registered(event: FirmRegistered, work: Work) -> None:
     _store(work, event, "waiting")
     day = show_date(approval_expected_on(work.now), event.language)
     _notify(work, event, "firm_registered", day=day)
-    registrars = preferences.wanting_new_work(work.session, work.actor.utility, "firm_registrar")
+    registrars = [capacities.new_work("firm_registrar")]
     values = {"firm": event.name, "link": links.operator("/foretak")}
     queue_message(work, "firm_waiting", registrars, lambda _: values)
 
@@ -46,13 +47,13 @@ def on_firm_approved(event: FirmApproved, work: Work) -> None:
     """Store the approval and notify the firm, including the registrar's note."""
     _store(work, event, "approved")
     more = {"note": event.note, "link": links.contractor()}
-    _notify(work, event, "firm_approved", _who_registered(work, event), **more)
+    _notify(work, event, "firm_approved", _who_registered(event), **more)
 
 
 def on_firm_rejected(event: FirmRejected, work: Work) -> None:
     """Store the rejection and notify the firm of the reason."""
     _store(work, event, "rejected")
-    _notify(work, event, "firm_rejected", _who_registered(work, event), reason=event.reason)
+    _notify(work, event, "firm_rejected", _who_registered(event), reason=event.reason)
 
 
 def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
@@ -72,9 +73,17 @@ def on_firm_changed(event: FirmChanged, work: Work) -> None:
     _store(work, event, event.status)
 
 
+def on_firm_address_replaced(event: FirmAddressReplaced, work: Work) -> None:
+    """Notify the firm's former address, in case the change was made without authority."""
+    former = Recipient(f"former:{event.firm_id}", event.language, event.email)
+    values = {"firm": event.firm_name, "address": event.new_email}
+    link = links.contractor("/foretaket")
+    queue_message(work, "firm_address_replaced", [former], lambda _: {**values, "link": link})
+
+
 def on_firm_merged(event: FirmMerged, work: Work) -> None:
     """Mark the old firm as merged, move its seminar sign-ups and webhooks to the surviving firm,
-    and notify it.
+    and notify both.
     """
     _store_status(work, event, "merged")
     into = {
@@ -90,14 +99,17 @@ def on_firm_merged(event: FirmMerged, work: Work) -> None:
         "firm": event.into_name,
         "orgnr": format_orgnr(event.into_orgnr),
     }
-    queue_message(work, "firm_merged", [_recipient(event)], lambda _: values)
+    survivor = Recipient(f"firm:{event.into}", event.language, event.emails.post)
+    queue_message(work, "firm_merged", [survivor, capacities.firm(event.firm_id)], lambda _: values)
 
 
 def on_firm_name_decided(event: FirmNameDecided, work: Work) -> None:
     """Notify the firm of the decision on its name change, with the reason if refused."""
     refused = {"wanted": event.wanted, "reason": event.reason} if event.state == "refused" else {}
     values = {"firm": event.name, **refused}
-    queue_message(work, f"firm_name_{event.state}", [_recipient(event)], lambda _: values)
+    queue_message(
+        work, f"firm_name_{event.state}", [capacities.firm(event.firm_id)], lambda _: values
+    )
 
 
 def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> None:
@@ -106,7 +118,7 @@ def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> No
     queue_message(
         work,
         f"firm_professions_{event.state}",
-        [_recipient(event)],
+        [capacities.firm(event.firm_id)],
         lambda language: {
             "professions": ", ".join(each.title[language] for each in event.wanted),
             **refused,
@@ -115,28 +127,21 @@ def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> No
 
 
 def _notify(
-    work: Work, event: _Judged, key: str, people: Sequence[Recipient] = (), **more: str
+    work: Work, event: _Judged, key: str, people: Sequence[Capacity] = (), **more: str
 ) -> None:
     """Notify the given people, and the firm's own address unless one of them has it."""
     values = {"firm": event.name, "orgnr": format_orgnr(event.orgnr), **more}
-    firm, notified = _recipient(event), {each.email.lower() for each in people}
-    queue_message(
-        work, key, [*people, *([] if firm.email.lower() in notified else [firm])], lambda _: values
-    )
+    queue_message(work, key, [*people, capacities.firm(event.firm_id)], lambda _: values)
 
 
-def _who_registered(work: Work, event: FirmApproved | FirmRejected) -> list[Recipient]:
+def _who_registered(event: FirmApproved | FirmRejected) -> list[Capacity]:
     """Return the firm's administrators, who expect an answer but may not read its shared
     mailbox.
     """
-    return [each for who in event.administrators for each in active_person(work, who)]
-
-
-def _recipient(
-    event: _Judged | FirmMerged | FirmNameDecided | FirmProfessionsDecided,
-) -> Recipient:
-    """Return the firm as a recipient at the address in the event."""
-    return Recipient(f"firm:{event.firm_id}", event.language, event.emails.post)
+    return [
+        Capacity(person_id=each, firm_id=event.firm_id, roles=("firm_admin",))
+        for each in event.administrators
+    ]
 
 
 def _store(work: Work, event: _Judged | FirmChanged, status: str) -> None:

@@ -8,13 +8,13 @@ from services.cases.contract.events.exemptions import ExemptionGranted
 from services.cases.contract.events.freezes import FreezeChanged
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_datetime
-from services.notify.delivery import links
-from services.notify.delivery.enqueue import known_firm, queue_message
+from services.notify.delivery import capacities, links
+from services.notify.delivery.capacities import Capacity
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, word
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import Freeze
-from services.notify.directory.store import Recipient
 
 Values = Callable[[Language], Mapping[str, str]]
 
@@ -39,7 +39,7 @@ def on_freeze_changed(event: FreezeChanged, work: Work) -> None:
         queue_message(work, "freeze_moved", notified, _everything(event), about=about)
     if event.state == "announced":
         approved = contacts.approved_firms(work.session, work.actor.utility)
-        new = [firm for firm in approved if firm not in notified]
+        new = [firm for firm in map(capacities.firm, approved) if firm not in notified]
         queue_message(work, "freeze_announced", new, _everything(event), about=about)
 
 
@@ -51,7 +51,7 @@ def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
     queue_message(
         work,
         "exemption_granted",
-        known_firm(work, event.firm_id),
+        [capacities.firm(event.firm_id)],
         lambda language: {
             "what": word("exempted.case", language, number=case.number or NO_NUMBER)
             if case
@@ -63,11 +63,11 @@ def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
     )
 
 
-def _already_notified(work: Work, freeze_id: str) -> list[Recipient]:
+def _already_notified(work: Work, freeze_id: str) -> list[Capacity]:
     causes = [f"{key}:{freeze_id}:" for key in ("freeze_announced", "freeze_moved")]
     keys = deliveries.notified_keys(work.session, causes)
     firms = [key.removeprefix("firm:") for key in keys if key.startswith("firm:")]
-    return contacts.find(work.session, work.actor.utility, firms=firms)
+    return [*map(capacities.firm, sorted(firms))]
 
 
 def _everything(event: FreezeChanged) -> Values:

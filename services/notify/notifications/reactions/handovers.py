@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.cases.contract.events.handovers import CasesHandedOver
 from services.chassis.db.work import Work
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, enqueue, links
 
 
 def on_cases_handed_over(event: CasesHandedOver, work: Work) -> None:
@@ -20,4 +20,5 @@ def on_cases_handed_over(event: CasesHandedOver, work: Work) -> None:
 def _notify(work: Work, event: CasesHandedOver, message: str, person_id: str, count: int) -> None:
     link = links.operator("/?vis=mine" if message == "cases_given" else "/?vis=alle")
     values = {"by": event.given_by.name, "count": str(count), "link": link}
-    enqueue.queue_message(work, message, enqueue.active_person(work, person_id), lambda _: values)
+    to = capacities.in_role(person_id, "caseworker")
+    enqueue.queue_message(work, message, [to], lambda _: values)

@@ -1,6 +1,4 @@
-"""Handle identity events: store contact details, and send codes, links and account
-notifications.
-"""
+"""Handle identity events: send codes, links and account notifications."""
 
 from __future__ import annotations
 
@@ -17,7 +15,6 @@ from services.identity.contract.events import (
     factors,
     firms,
     invitations,
-    people,
     privacy,
     qualifications,
     secrets,
@@ -26,16 +23,14 @@ from services.identity.contract.events import (
     utilities,
 )
 from services.identity.contract.events.practice import PracticeErased
-from services.notify.delivery import links
-from services.notify.delivery.enqueue import known_firm, queue_message
+from services.notify.delivery import capacities, links
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import message, word
+from services.notify.delivery.recipients import Recipient
 from services.notify.delivery.store import failed_deliveries
 from services.notify.directory import store as contacts
-from services.notify.directory.model import Contact, Utility
-from services.notify.directory.store import Recipient
-from services.notify.on_call import phone_schedule
-from services.notify.on_call.roster_changes import notify_if_unreachable
-from services.notify.privacy import personal_data, practice
+from services.notify.directory.model import Utility
+from services.notify.privacy import practice
 from services.notify.webhooks import queue as webhook_queue
 from services.notify.webhooks import store as webhooks
 
@@ -43,32 +38,20 @@ E = TypeVar("E", bound=Event)
 Words = Mapping[str, str]
 
 
-class _Addressed(Protocol):
+class _OfPerson(Protocol):
     """An event that carries its recipient's address and language."""
 
     @property
     def email(self) -> str: ...
     @property
     def language(self) -> Language: ...
-
-
-class _OfPerson(_Addressed, Protocol):
     @property
     def person_id(self) -> str: ...
-
-
-class _OfFirm(_Addressed, Protocol):
-    @property
-    def firm_id(self) -> str: ...
 
 
 def _person(event: _OfPerson, mobile: str | None = None) -> Recipient:
     key = f"person:{event.person_id}"
     return Recipient(key, event.language, event.email, mobile or "", event.person_id)
-
-
-def _firm(event: _OfFirm) -> Recipient:
-    return Recipient(f"firm:{event.firm_id}", event.language, event.email)
 
 
 @dataclass(frozen=True)
@@ -125,12 +108,23 @@ NOTIFICATIONS = (
     ),
     Notification(standing.StandingChanged, "standing_changed", _person, _standing),
     Notification(
+        standing.SuccessorChosen,
+        "successor_chosen",
+        _person,
+        lambda event, _: {
+            "name": event.name,
+            "place": event.place,
+            "link": links.contractor() if event.firm_id else links.operator("/?vis=mine"),
+        },
+    ),
+    Notification(privacy.PersonDeactivated, "inactivity_lock", _person),
+    Notification(
         privacy.InactivityWarned,
         "inactivity_warning",
         _person,
         lambda event, language: {
             "day": show_date(event.rests_at, language),
-            "link": links.contractor("/logg-inn"),
+            "link": (links.operator if event.is_staff else links.contractor)("/logg-inn"),
         },
     ),
 )
@@ -161,7 +155,10 @@ def on_qualification_decided(event: qualifications.QualificationDecided, work: W
     reason = {"reason": event.reason} if event.state == "refused" else {}
     key = f"qualification_{event.state}"
     queue_message(
-        work, key, [_firm(event)], lambda language: {**_qualification(event, language), **reason}
+        work,
+        key,
+        [capacities.firm(event.firm_id)],
+        lambda language: {**_qualification(event, language), **reason},
     )
 
 
@@ -170,7 +167,7 @@ def on_qualification_ending(event: qualifications.QualificationEnding, work: Wor
     queue_message(
         work,
         "qualification_ending",
-        [_firm(event)],
+        [capacities.firm(event.firm_id)],
         lambda language: {
             "day": show_date(event.expires_on, language),
             **_qualification(event, language),
@@ -204,14 +201,13 @@ def _notify_about_key(
 ) -> None:
     """Mail the firm's own address, or the administrators if the key is the utility's."""
     if event.firm_id:
-        recipients, link = known_firm(work, event.firm_id), links.contractor("/foretak/api-nokler")
+        owner, link = capacities.firm(event.firm_id), links.contractor("/foretak/api-nokler")
     else:
-        recipients = contacts.staff_with(work.session, work.actor.utility, ["administrator"])
-        link = links.operator("/api-nokler")
+        owner, link = capacities.role("administrator"), links.operator("/api-nokler")
     queue_message(
         work,
         key,
-        recipients,
+        [owner],
         lambda language: {
             "name": event.name,
             "expires_at": show_datetime(event.expires_at, language),
@@ -244,7 +240,8 @@ def on_link_issued(event: secrets.LinkIssued, work: Work) -> None:
 def on_firm_link_issued(event: firms.FirmLinkIssued, work: Work) -> None:
     """E-mail a secret link to the firm's address in the event."""
     key, link = f"firm_{event.purpose}_link", links.contractor(event.path)
-    _send_link(work, key, _firm(event), event, link=link, firm=event.firm_name)
+    to = Recipient(f"firm:{event.firm_id}", event.language, event.email)
+    _send_link(work, key, to, event, link=link, firm=event.firm_name)
 
 
 def on_invitation_sent(event: invitations.InvitationSent, work: Work) -> None:
@@ -280,20 +277,6 @@ def _send_link(
         sealed=event.sealed_token,
         expires_at=event.expires_at,
     )
-
-
-def on_person_changed(event: people.PersonChanged, work: Work) -> None:
-    """Store a person's contact details, and update the on-call schedules that include them."""
-    needed = {column.name for column in Contact.__table__.columns}
-    if contacts.upsert(work.session, Contact, event.model_dump(include=needed)):
-        phone_schedule.publish_for_person(work, event.person_id)
-        notify_if_unreachable(work, event.person_id)
-
-
-def on_person_erased(event: privacy.PersonErased, work: Work) -> None:
-    """Erase a person's data. The contact's id and revision, and anonymised deliveries, remain."""
-    personal_data.erase(work.session, event.person_id, event.revision, work.now)
-    phone_schedule.publish_for_person(work, event.person_id)
 
 
 def on_session_ended(event: sessions.SessionEnded, work: Work) -> None:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from services.cases.contract.events.dialogue import ColleaguesMentioned
+from services.cases.contract.readers import STAFF_READERS
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, enqueue, links
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language
 
 
@@ -21,9 +22,5 @@ def on_colleagues_mentioned(event: ColleaguesMentioned, work: Work) -> None:
             "link": links.operator(f"/saker/{event.case_id}#meldinger-tittel"),
         }
 
-    recipients = [
-        recipient
-        for person in event.mentioned
-        for recipient in enqueue.active_person(work, person.person_id)
-    ]
+    recipients = [capacities.in_role(each.person_id, *STAFF_READERS) for each in event.mentioned]
     enqueue.queue_message(work, "colleague_mentioned", recipients, values, case_id=event.case_id)

@@ -9,11 +9,13 @@ from services.cases.contract.events.opinions import (
     OpinionRequested,
     OpinionRequestWithdrawn,
 )
+from services.cases.contract.readers import OPINION_GIVERS
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_date
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, enqueue, links
+from services.notify.delivery.capacities import Capacity
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, message
-from services.notify.directory.store import Recipient
+from services.notify.delivery.recipients import Recipient
 
 MESSAGES: dict[type[OpinionEvent], str] = {
     OpinionRequested: "opinion_requested",
@@ -27,13 +29,14 @@ def on_opinion_event(event: OpinionEvent, work: Work) -> None:
     """Mail the event's recipients, once per address. Raises RecipientUnknown."""
     key = MESSAGES[type(event)]
     by = event.answered_by if isinstance(event, OpinionAnswered) else event.asked_by
-    recipients = [
-        each for person_id in event.recipient_ids for each in enqueue.active_person(work, person_id)
+    recipients: list[Capacity | Recipient] = [
+        capacities.on_case(each, event.case_id, *OPINION_GIVERS)
+        if isinstance(event, OpinionAnswered)
+        else capacities.in_role(each, *OPINION_GIVERS)
+        for each in event.recipient_ids
     ]
-    if event.mailbox and event.mailbox.lower() not in {each.email.lower() for each in recipients}:
-        recipients.append(
-            Recipient(key=f"unit:{event.mailbox}", language="nb", email=event.mailbox)
-        )
+    if event.mailbox:
+        recipients.append(Recipient(f"unit:{event.mailbox}", "nb", event.mailbox))
 
     def values(language: Language) -> dict[str, str]:
         known = {

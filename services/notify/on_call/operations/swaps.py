@@ -16,7 +16,7 @@ from services.notify.contract.errors import (
 )
 from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
 from services.notify.contract.types.roster import SwapView
-from services.notify.delivery import links
+from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
@@ -147,9 +147,7 @@ def _notify(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
             return fields
         return {**fields, "in_return": _in_return(swap, key, work.actor.name, language)}
 
-    queue_message(
-        work, key, contacts.find(work.session, work.actor.utility, person=to), values, about=swap.id
-    )
+    queue_message(work, key, [capacities.in_role(to, "duty_officer")], values, about=swap.id)
 
 
 def _in_return(swap: DutySwap, key: str, name: str, language: Language) -> str:

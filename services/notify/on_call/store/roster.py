@@ -71,6 +71,13 @@ def list_swaps(session: Session, utility: str, at: datetime) -> Sequence[DutySwa
     ).all()
 
 
+def list_swaps_of(session: Session, person_id: str, at: datetime) -> Sequence[DutySwap]:
+    """Return the unanswered swaps that the person has asked for or been asked for."""
+    theirs = (DutySwap.asked_by == person_id) | (DutySwap.asked == person_id)
+    waiting = select(DutySwap).where(theirs, DutySwap.state == "asked", DutySwap.ends_at > at)
+    return session.scalars(waiting).all()
+
+
 def lock_swap(session: Session, utility: str, swap_id: str) -> DutySwap | None:
     """Lock and return one of the utility's swaps, or None."""
     return session.scalars(

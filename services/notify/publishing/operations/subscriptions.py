@@ -27,7 +27,7 @@ from services.notify.contract.subscription_errors import (
 from services.notify.contract.types.public_notices import PendingSubscription
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
-from services.notify.directory.store import Recipient
+from services.notify.delivery.recipients import Recipient
 from services.notify.public_notices import alerts, subscribers
 from services.notify.public_notices.model import Subscription
 

@@ -15,7 +15,7 @@ from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.seminars.locked_seminar import LockedSeminar
-from services.notify.seminars.mail import contact_recipients
+from services.notify.seminars.mail import guest
 from services.notify.seminars.model import Seminar, SeminarRemark
 from services.notify.seminars.store import remarks, seminars
 
@@ -84,7 +84,7 @@ def _send_answer(work: Work, seminar: Seminar, remark: SeminarRemark) -> None:
     queue_message(
         work,
         "seminar_answer",
-        contact_recipients(work.session, work.actor.utility, [(remark.person_id, remark.firm_id)]),
+        [guest(remark.person_id, remark.firm_id)],
         lambda language: {
             "title": in_language(seminar.title, language),
             "question": remark.text,

@@ -28,7 +28,7 @@ from services.notify.directory.rules import is_editor
 from services.notify.public_files.pages import publish_files_changed, remove_all
 from services.notify.seminars import views
 from services.notify.seminars.locked_seminar import LockedSeminar
-from services.notify.seminars.mail import contact_recipients, notify_slot
+from services.notify.seminars.mail import guest, notify_slot
 from services.notify.seminars.rules import ensure_bokmal, ensure_sound
 from services.notify.seminars.store import seminars
 
@@ -121,9 +121,7 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
     reported = queue_message(
         work,
         "seminar_thanks",
-        contact_recipients(
-            work.session, work.actor.utility, [(each.contact_id, each.firm_id) for each in came]
-        ),
+        [guest(each.contact_id, each.firm_id) for each in came],
         lambda language: {
             "title": in_language(row.title, language),
             "note": in_language(row.thanks, language),

@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import FirmContact
-from services.notify.directory.store import Recipient
 from services.notify.seminars.model import Seminar, SeminarOptOut, SeminarSignUp, SeminarSlot
 
 
@@ -21,7 +20,7 @@ def to_invite(
     seminar: Seminar,
     slots: Sequence[SeminarSlot],
     sign_ups: Sequence[SeminarSignUp],
-) -> list[Recipient]:
+) -> list[str]:
     """Return the approved firms of the slots' professions that are still to be invited.
 
     Firms that were invited, signed up or opted out are excluded. Firms with unknown professions are
@@ -33,8 +32,7 @@ def to_invite(
         has_one = (FirmContact.professions.contains([code]) for code in sorted(wanted))
         found = found.where(or_(FirmContact.professions == [], *has_one))
     known = {*invited(session, seminar), *(each.firm_id for each in sign_ups)}
-    firms = [firm for firm in session.scalars(found) if firm not in known]
-    return [each for each in contacts.find(session, seminar.utility, firms=firms) if each.email]
+    return sorted({*session.scalars(found.where(FirmContact.email != ""))} - known)
 
 
 def unanswered(
@@ -42,7 +40,7 @@ def unanswered(
     seminar: Seminar,
     sign_ups: Sequence[SeminarSignUp],
     invited_before: datetime,
-) -> list[Recipient]:
+) -> list[str]:
     """Return the firms invited before `invited_before` that have neither signed up nor opted
     out.
     """
@@ -51,7 +49,7 @@ def unanswered(
     found = select(FirmContact.firm_id).where(
         *_wants_mail(seminar.utility), FirmContact.firm_id.in_(silent)
     )
-    return contacts.find(session, seminar.utility, firms=session.scalars(found).all())
+    return sorted(session.scalars(found))
 
 
 def _wants_mail(utility: str) -> tuple[ColumnElement[bool], ...]:

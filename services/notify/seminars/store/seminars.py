@@ -6,7 +6,18 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import ColumnElement, and_, delete, exists, literal, or_, select, tuple_, update
+from sqlalchemy import (
+    ColumnElement,
+    Row,
+    and_,
+    delete,
+    exists,
+    literal,
+    or_,
+    select,
+    tuple_,
+    update,
+)
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session, aliased
 
@@ -165,3 +176,15 @@ def list_page(
         else (Seminar.day, Seminar.seminar_id)
     )
     return session.scalars(query.order_by(*order).limit(limit)).all()
+
+
+def list_held_by(
+    session: Session, person_id: str, now: datetime
+) -> Sequence[Row[Seminar, SeminarSignUp]]:
+    """Return the sign-ups for coming seminars that have the person as their contact."""
+    found = select(Seminar, SeminarSignUp).where(
+        Seminar.seminar_id == SeminarSignUp.seminar_id,
+        SeminarSignUp.contact_id == person_id,
+        Seminar.day >= now.date(),
+    )
+    return session.execute(found.order_by(Seminar.day)).all()

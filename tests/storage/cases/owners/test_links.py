@@ -109,7 +109,7 @@ def test_each_recipient_can_answer_ten_times(driver):
         None,
         True,
     )
-    assert driver.refused(objection).code == "OwnerLinkInvalid"
+    assert driver.refused(objection).code == "ActionNotOpen", "a replaced objector only reads"
 
 
 def test_after_acceptance_the_firm_chooses_the_recipient_and_nothing_is_asked(driver):

@@ -209,7 +209,15 @@ def person(person_id: str, name: str, revision: int, **fields: Any) -> PersonCha
 
 def test_renamed_people_are_updated_and_a_leavers_cases_are_unassigned(driver: Driver) -> None:
     case = driver.assigned()
-    driver.consume(person("nora", "Nora Rør", 2, staff_of=[], staff_roles=[]))
+    driver.consume(
+        person(
+            "nora",
+            "Nora Rør",
+            2,
+            staff_of=[],
+            firms=[{"firm_id": FIRM.firm_id, "utility": BERGEN, "roles": ["applicant"]}],
+        )
+    )
     driver.consume(person("signe", "Signe Ny", 2))
     page = driver.look(case)
     assert (page.contact and page.contact.name, page.caseworker and page.caseworker.name) == (

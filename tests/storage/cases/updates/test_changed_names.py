@@ -68,7 +68,8 @@ def person(person_id: str, name: str, revision: int, **facts: Any) -> PersonChan
         email="p@x.example",
         mobile=None,
         language="nb",
-        firm_ids=[],
+        firm_ids=[FIRM.firm_id],
+        firms=[{"firm_id": FIRM.firm_id, "utility": BERGEN, "roles": ["applicant"]}],
         **staff,
     )
 

@@ -24,7 +24,7 @@ from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM
 from tests.storage.races import outcome_during
 
 
-def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(driver: Driver) -> None:
+def test_erased_caseworker_cannot_be_assigned_and_loses_their_cases(driver: Driver) -> None:
     case = driver.submitted()
     ivar = PersonChanged(
         person_id="ivar",
@@ -46,9 +46,7 @@ def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(driver: Dri
         known = work.session.scalars(select(KnownPerson)).one()
         assert (known.name, known.active, known.revision) == ("", False, 3)
     assert driver.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
-    kept = driver.look(case, CASEWORKER).caseworker
-    assert kept is not None
-    assert kept.name == "Ivar Innlegg"
+    assert driver.look(case, CASEWORKER).caseworker is None
     assert [each["kind"] for each in driver.published("reference_data_changed")] == ["staff"] * 2
 
 
@@ -113,7 +111,7 @@ def test_a_sent_case_keeps_the_name_it_was_sent_under(driver: Driver) -> None:
     marked = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
     case = driver.submitted(actor=marked)
     driver.consume(PersonErased(person_id="mona", revision=9))
-    assert driver.look(case, CASEWORKER).contact.name == marked.name
+    assert driver.look(case, CASEWORKER).contact is None
     assert "case_history" in places_of(marked.name)
 
 

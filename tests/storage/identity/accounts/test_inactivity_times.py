@@ -52,10 +52,11 @@ def sweep() -> int:
 def both(driver: Driver) -> Driver:
     """Nora belongs to one utility; Per belongs to the same utility and to a second one."""
     driver.firm()
-    driver.person()
+    driver.person(firm_roles=("applicant",))
     driver.firm(OTHER_ORGNR, utility=TRAINING, firm={"name": "Kumlokket AS"})
-    driver.person(PER, mobile="+4799900005", name="Per Kum")
-    driver.person(PER, mobile="+4799900005", name="Per Kum", orgnr=OTHER_ORGNR, utility=TRAINING)
+    per = {"mobile": "+4799900005", "name": "Per Kum", "firm_roles": ("applicant",)}
+    driver.person(PER, **per)
+    driver.person(PER, **per, orgnr=OTHER_ORGNR, utility=TRAINING)
     return driver
 
 

@@ -167,6 +167,7 @@ def test_unused_account_is_warned_deactivated_and_erased(
     driver: Driver, nora: Actor, per: str
 ) -> None:
     settings = identity_settings()
+    driver.person(PER, mobile=PERS_MOBILE, firm_roles=("firm_admin",))
     driver.later(settings.inactive_warn_days * DAY + 60)
     assert sweep() == 2
     assert sweep() == 0
@@ -178,7 +179,7 @@ def test_unused_account_is_warned_deactivated_and_erased(
     driver.later(120)
     assert sweep() == 1
     assert driver.published("person_changed")[-1]["active"] is False
-    with pytest.raises(Exception, match="WrongLogin"):
+    with pytest.raises(Exception, match="AccountDeactivated"):
         driver.begin_login(PER)
     nora_again = driver.actor(driver.log_in())
     assert driver.request(UnlockUser(person_id=per), nora_again).state == "active"
@@ -194,8 +195,8 @@ def test_account_is_erased_a_year_after_deactivation(driver: Driver, nora: Actor
         settings.inactive_erase_days,
     ):
         driver.later(days * DAY + 60)
-        assert sweep() == 2
-    assert len(driver.published("person_erased")) == 2
+        assert sweep() == 1, "Nora is the firm's only administrator"
+    assert len(driver.published("person_erased")) == 1
     assert sweep() == 0
     assert PER not in stored_rows(driver)
 

@@ -62,7 +62,12 @@ def test_firm_awaits_approval_once_mobile_and_email_are_verified(driver: Driver)
     [person] = driver.published("person_changed")
     assert (person["email"], person["mobile"]) == (NORA, NORAS_MOBILE)
     assert person["firms"] == [
-        {"firm_id": reported["firm_id"], "utility": BERGEN, "roles": ["firm_admin", "applicant"]}
+        {
+            "firm_id": reported["firm_id"],
+            "utility": BERGEN,
+            "roles": ["firm_admin", "applicant"],
+            "merged": [],
+        }
     ]
 
 
@@ -281,11 +286,6 @@ def test_ip_address_is_limited_to_twenty_registrations_an_hour(driver: Driver) -
     another(21, "192.0.2.2")
     driver.later(3601)
     another(22)
-
-
-def test_the_administrator_must_give_a_mobile(driver: Driver) -> None:
-    [error] = driver.refused(registration(admin={"mobile": None})).errors
-    assert (error.field, error.code) == ("admin.mobile", "missing")
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,6 @@ from services.identity import set_up
 from services.identity.contract.errors import NoSuchLogo, NotAPicture
 from services.identity.contract.operations.invitations import (
     ConfirmJoiningAndLogIn,
-    JoinWithoutMobile,
     OpenInvitationLink,
 )
 from services.identity.contract.operations.sessions import CheckSession
@@ -28,7 +27,7 @@ from services.identity.contract.operations.utilities import (
 from services.identity.contract.types.utilities import UtilityView
 from services.identity.settings import identity_settings
 from tests.storage.identity import invited
-from tests.storage.identity.driver import BERGEN, PASSWORD, Driver
+from tests.storage.identity.driver import BERGEN, Driver
 
 KARI = "kari@nordvik.example"
 NEW = ("--name", "Nordvik Vann", "--duty-phone", "55 50 00 98")
@@ -185,8 +184,6 @@ def test_the_servers_operator_releases_a_lost_phone(driver: Driver) -> None:
     set_up.main([*NEW, "--administrator", KARI])
     assert set_up.main(["--lost-phone", KARI]) == 1
     secret = invited.token(driver, KARI)
-    without_code = JoinWithoutMobile(token=secret, name="Kari Nordvik", password=PASSWORD)
-    assert driver.refused(without_code).errors[0].field == "mobile"
     request = invited.joining(secret)
     driver.request(request)
     opened = driver.request(ConfirmJoiningAndLogIn(token=secret, code=driver.code(request.mobile)))

@@ -15,9 +15,9 @@ from services.notify.contract.operations.deliveries import ListDeliveries
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.lanes import claim, finish
 from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.recipients import Recipient
 from services.notify.delivery.rules.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
 from services.notify.delivery.store import deliveries
-from services.notify.directory.store import Recipient
 from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Driver, staff
 
 

@@ -19,8 +19,8 @@ from services.identity.contract.events.firms import FirmChanged
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import RecipientUnknown
 from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.recipients import RecipientUnknown
 from services.notify.directory.base import Base
 from services.notify.directory.model import CaseParty, Contact, FirmContact, FirmStanding
 from tests.storage.notify.case_events import FIRM, ITEMS, approved, happened, local, registered

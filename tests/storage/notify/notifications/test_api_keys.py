@@ -9,7 +9,7 @@ import pytest
 from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyExpiring
 from services.identity.contract.events.firms import FirmApproved
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import RecipientUnknown
+from services.notify.delivery.recipients import RecipientUnknown
 from tests.storage.notify.driver import Driver
 
 ENDS = datetime(2027, 9, 17, 8, tzinfo=UTC)

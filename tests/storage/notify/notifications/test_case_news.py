@@ -37,7 +37,7 @@ from services.identity.contract.events.firms import (
 )
 from services.identity.contract.types.firms import FirmEmails
 from services.notify.delivery import lanes
-from services.notify.delivery.enqueue import RecipientUnknown
+from services.notify.delivery.recipients import RecipientUnknown
 from services.notify.directory.model import CaseParty
 from tests.storage.cases.statements import counted
 from tests.storage.notify.case_events import (
@@ -80,7 +80,7 @@ def test_receipt_mail_uses_a_bounded_number_of_sql_statements(known: Driver) -> 
         rounds = [lanes.deliver_ordinary() for _ in range(2)]
     assert rounds == [1, 1]
     assert [isinstance(each, Drained) for each in rounds] == [False, True]
-    assert len(queueing) <= 3, queueing
+    assert len(queueing) <= 4, queueing
     assert len(sending) <= 4, sending
 
 
@@ -151,8 +151,9 @@ def test_event_with_no_known_recipient_is_retried(driver: Driver) -> None:
         driver.react(event, envelope)
     assert driver.deliveries() == []
     driver.know_nora()
+    driver.consume(approved())
     driver.react(event, envelope)
-    assert len(driver.deliveries()) == 2
+    assert [each.message for each in driver.deliveries()].count("information_requested") == 3
 
 
 def test_one_address_is_written_to_once(known: Driver) -> None:

@@ -10,7 +10,7 @@ from services.documents.contract.events import (
     DocumentRejected,
     DocumentWithdrawn,
 )
-from services.notify.delivery.enqueue import RecipientUnknown
+from services.notify.delivery.recipients import RecipientUnknown
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, NUMBER, happened
 from tests.storage.notify.driver import NORAS_EMAIL, Driver
 from tests.storage.notify.notifications.test_case_news import mailed

@@ -48,6 +48,7 @@ def test_firm_is_notified_of_suspension_reinstatement_and_merger(driver: Driver)
         (FIRM_EMAIL, "Føretaket er sperra for innsending"),
         (FIRM_EMAIL, "Føretaket kan sende inn igjen"),
         ("p@sluk.example", "To føretak er slått saman"),
+        (FIRM_EMAIL, "To føretak er slått saman"),
     ]
     assert "Ubetalte gebyr" in driver.post.mails[1][1].text
     with begin(SYSTEM) as work:
@@ -64,38 +65,38 @@ def test_a_new_firm_is_told_to_expect_an_answer_in_five_working_days(driver: Dri
     assert "innan 5. april 2040" in driver.post.mails[0][1].text
 
 
-def test_firm_is_notified_of_the_decision_on_its_new_name(driver: Driver) -> None:
+def test_firm_is_notified_of_the_decision_on_its_new_name(known: Driver) -> None:
     who = {**FIRM, "name": "Muffe AS"}
     who.pop("professions")
     requested: dict[str, Any] = {**who, "wanted": "Fjordby vann"}
-    driver.consume(FirmNameDecided(revision=3, state="refused", reason="Det er vårt", **requested))
-    driver.consume(FirmNameDecided(revision=4, state="approved", reason="", **requested))
-    driver.deliver()
-    [refused, approved] = [mail.text for _, mail in driver.post.mails]
+    known.consume(FirmNameDecided(revision=3, state="refused", reason="Det er vårt", **requested))
+    known.consume(FirmNameDecided(revision=4, state="approved", reason="", **requested))
+    known.deliver()
+    [refused, approved] = [mail.text for _, mail in known.post.mails]
     assert "Fjordby vann" in refused
     assert "Det er vårt" in refused
     assert "Muffe AS" in approved
 
 
-def test_firm_is_notified_of_the_decision_on_its_new_profession(driver: Driver) -> None:
+def test_firm_is_notified_of_the_decision_on_its_new_profession(known: Driver) -> None:
     who: dict[str, Any] = {**FIRM, "wanted": with_titles(["landmaler", "rorlegger"])}
     who.pop("professions")
-    driver.consume(
+    known.consume(
         FirmProfessionsDecided(revision=3, state="refused", reason="Fagbrev manglar", **who)
     )
-    driver.consume(FirmProfessionsDecided(revision=4, state="approved", reason="", **who))
-    driver.deliver()
-    [refused, approved] = [mail.text for _, mail in driver.post.mails]
+    known.consume(FirmProfessionsDecided(revision=4, state="approved", reason="", **who))
+    known.deliver()
+    [refused, approved] = [mail.text for _, mail in known.post.mails]
     assert "Fagbrev manglar" in refused
     assert "Landmålar, Røyrleggjar" in approved
 
 
-def test_firm_is_mailed_about_its_addresses_and_qualifications(driver: Driver) -> None:
+def test_firm_is_mailed_about_its_addresses_and_qualifications(known: Driver) -> None:
     about: dict[str, Any] = {"firm_id": "muffe", "firm_name": "Muffe AS", "language": "nb"}
     link = {"sealed_token": seal("hemmelig"), "expires_at": clock.now() + timedelta(days=7)}
     for purpose, path in (("address", "/foretak/epost?token={token}"), ("confirmation", "/b")):
         issued = {**about, **link, "purpose": purpose, "email": "ny@muffe.example", "path": path}
-        driver.consume(FirmLinkIssued(**issued))
+        known.consume(FirmLinkIssued(**issued))
     proof = {
         **about,
         "qualification_id": "q",
@@ -103,11 +104,11 @@ def test_firm_is_mailed_about_its_addresses_and_qualifications(driver: Driver) -
         "number": "4711",
         "email": FIRM_EMAIL,
     }
-    driver.consume(QualificationDecided(**proof, state="verified", reason=""))
-    driver.consume(QualificationDecided(**proof, state="refused", reason="Uleselig"))
-    driver.consume(QualificationEnding(**proof, days=14, expires_on=date(2027, 1, 31)))
-    driver.deliver()
-    output = [(to, mail.subject) for to, mail in driver.post.mails]
+    known.consume(QualificationDecided(**proof, state="verified", reason=""))
+    known.consume(QualificationDecided(**proof, state="refused", reason="Uleselig"))
+    known.consume(QualificationEnding(**proof, days=14, expires_on=date(2027, 1, 31)))
+    known.deliver()
+    output = [(to, mail.subject) for to, mail in known.post.mails]
     assert sorted(output) == sorted(
         [
             ("ny@muffe.example", "Bekreft e-postadressen til foretaket"),
@@ -117,7 +118,7 @@ def test_firm_is_mailed_about_its_addresses_and_qualifications(driver: Driver) -
             (FIRM_EMAIL, "ADK1-sertifikat går ut 31. januar 2027"),
         ]
     )
-    [proving] = [mail.text for _, mail in driver.post.mails if "Bekreft e-post" in mail.subject]
+    [proving] = [mail.text for _, mail in known.post.mails if "Bekreft e-post" in mail.subject]
     assert "/foretak/epost?token=hemmelig" in proving
 
 

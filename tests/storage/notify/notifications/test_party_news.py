@@ -16,7 +16,7 @@ from services.cases.contract.events.firms_on_case import (
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import RecipientUnknown
+from services.notify.delivery.recipients import RecipientUnknown
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, approved, happened
 from tests.storage.notify.driver import NORAS_EMAIL, Driver
 from tests.storage.notify.notifications.test_case_news import mailed

@@ -16,7 +16,8 @@ from services.cases.contract.events.firm_requests import (
     TimeRequestSettled,
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
-from tests.storage.notify.case_events import CASE, FIRM_EMAIL, happened
+from services.identity.contract.types.firms import FirmEmails
+from tests.storage.notify.case_events import CASE, FIRM_EMAIL, approved, happened
 from tests.storage.notify.driver import Driver
 from tests.storage.notify.notifications.test_case_news import mailed
 from tests.storage.notify.notifications.test_staff_news import SARA, colleague
@@ -60,6 +61,12 @@ def test_applicant_is_asked_for_consent_and_staff_are_notified_of_it(known: Driv
     mails = mailed(known)
     assert "/foresporsler" in mails[FIRM_EMAIL]
     assert "samtykket i at Sluk AS overtar" in mails[SARA]
+
+
+def test_both_firms_are_notified_of_an_expired_takeover_request(known: Driver) -> None:
+    known.consume(approved(firm_id="sluk", emails=FirmEmails(post="post@sluk.example")))
+    known.consume(happened(TakeoverSettled, **BY_SLUK, reason="", settled="expired"))
+    assert {FIRM_EMAIL, "post@sluk.example"} <= mailed(known).keys()
 
 
 def test_declined_firm_learns_nothing_about_the_case(known: Driver) -> None:

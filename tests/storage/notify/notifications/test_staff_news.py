@@ -39,9 +39,9 @@ def colleague(person_id: str, *roles: str, utility: str = "eksempel") -> PersonC
 
 @pytest.fixture
 def office(known: Driver) -> Driver:
-    """The service with Sara (caseworker and approver), Geir (approver) and Rita (auditor)."""
+    """The service with Sara and Geir (caseworkers and approvers) and Rita (auditor)."""
     known.consume(colleague("sara", "caseworker", "approver"))
-    known.consume(colleague("geir", "approver"))
+    known.consume(colleague("geir", "caseworker", "approver"))
     known.consume(colleague("rita", "auditor"))
     known.consume(colleague("olav", "approver", utility="vestvik"))
     return known

@@ -50,6 +50,6 @@ def test_each_utility_uses_the_details_that_the_firm_gave_it(driver, event, orde
     ]
     with begin(SYSTEM) as work:
         session = work.session
-        assert [each.email for each in contacts.approved_firms(session, UTILITY)] == [FIRM_EMAIL]
+        assert contacts.approved_firms(session, UTILITY) == [FIRM["firm_id"]]
         assert contacts.approved_firm(session, UTILITY, FIRM["orgnr"]).name == FIRM["name"]
         assert subscribers.professions_of_firms(session, UTILITY) == [(FIRM_EMAIL, ["rorlegger"])]

@@ -35,7 +35,7 @@ from services.notify.contract.operations.incidents import GetIncident, ListIncid
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.references import is_reference
 from services.notify.contract.types.on_call import OnCall
-from services.notify.delivery.enqueue import RecipientUnknown
+from services.notify.delivery.recipients import RecipientUnknown
 from tests.storage.notify.case_events import FIRM_EMAIL, happened, local
 from tests.storage.notify.driver import (
     NORAS_EMAIL,

@@ -68,7 +68,7 @@ def test_return_shift_cannot_go_to_a_former_officer(roster: Driver) -> None:
     swap = roster.request(whole, officer("birk"))
     know(roster, "birk", 2, active=False)
     yes = AnswerSwap(swap_id=swap.swap_id, answer="accept")
-    assert roster.refused(yes, officer("ada")) == "NotADutyOfficer"
+    assert roster.refused(yes, officer("ada")) == "RosterEntryNotFound", "it ended with his role"
 
 
 def test_shift_given_away_meanwhile_is_not_swapped(roster: Driver) -> None:

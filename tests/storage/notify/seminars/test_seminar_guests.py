@@ -64,6 +64,8 @@ def test_merge_transfers_only_sign_ups_the_surviving_firm_lacks(
 
     into = {"into": "muffe", "into_orgnr": "311153056", "into_name": "Muffe"}
     gone = {"firm_id": "gammel", "orgnr": "312124718", "name": "Gammel", "revision": 5}
+    driver.consume(approved())
+    driver.consume(approved(firm_id="gammel"))
     driver.consume(FirmMerged(**gone, **into, emails=FirmEmails(post=FIRM_EMAIL), language="nb"))
 
     assert seats(driver, one) == [("Gammel", 3, None), ("Muffe", 2, None), ("Muffe", 3, None)]

@@ -30,6 +30,7 @@ from services.notify.contract.operations.sign_ups import (
     WithdrawSignUp,
 )
 from services.notify.contract.types.seminars import SeminarView, WhichSeminars
+from tests.storage.notify.case_events import approved
 from tests.storage.notify.driver import OTHER_UTILITY, UTILITY, Driver, staff
 from tests.storage.notify.seminars.builders import (
     AFTERNOON,
@@ -195,6 +196,8 @@ def test_a_firm_that_is_merged_keeps_its_seats_under_its_new_name(
     into = {"into": "muffe", "into_orgnr": "311153056", "into_name": "Muffe"}
     gone = {"firm_id": "gammel", "orgnr": "312124718", "name": "Gammel", "revision": 5}
     emails = FirmEmails(post="post@muffe.example")
+    driver.consume(approved())
+    driver.consume(approved(firm_id="gammel"))
     driver.consume(FirmMerged(**gone, **into, emails=emails, language="nb"))
     (own,) = driver.request(GetSeminar(utility=UTILITY, slug=seminar), firm()).own
     assert own.headcount == 3

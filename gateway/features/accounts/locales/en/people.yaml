@@ -16,6 +16,7 @@ refusal_detail:
   AccountExists: Log in to accept the invitation.
 field:
   national_id: The text contains a national identity number or D number. Remove it, as the portal does not store these numbers.
+  not_a_successor: This person cannot take over. Choose someone else.
 users:
   title: Users
   lead: Everyone who can log in on behalf of {firm}.
@@ -44,11 +45,11 @@ users:
   ask_release: Request confirmation
   access: Access
   lock: Lock user
-  lock_words: The user is logged out everywhere immediately and cannot act on your behalf until you unlock them.
+  lock_words: The user is logged out at once, and cannot act for you at {utility} until you unlock them. Open cases and orders are released from the user.
+  lock_elsewhere: "The lock does not apply at {utilities}, where the person is also a user for the firm."
   locked_words: The user is locked.
   unlock: Unlock user
   remove: Remove user
-  remove_words: "{name} will lose access and be logged out everywhere. Their name remains in cases and documents."
   remove_yes: Yes, remove the user
 role_help:
   firm_admin: Invites and locks users, and edits the firm's details.
@@ -110,7 +111,7 @@ join:
   has_account_words: Log in as usual to accept the invitation.
   log_in: Log in to accept
   new: Create your account
-  mobile_help: Your own mobile number. We send a code by SMS to confirm it, and each time you log in.
+  mobile_help: We send a code by SMS when you log in. If your number is not Norwegian, leave this empty and use an authenticator app.
   send_code: Continue
   finish: Confirm and create account
   change: Change details

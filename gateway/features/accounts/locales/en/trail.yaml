@@ -134,6 +134,9 @@ trail:
     freeze_changed: Freeze changed
     freeze_comes_up: Freeze reminder sent
     inactivity_warned: Inactive account warning sent
+    person_deactivated: Unused account locked
+    successor_chosen: Chosen to take over from a colleague
+    firm_address_replaced: Firm's e-mail address replaced
     incident_water_changed: Water shut off or turned on at an incident
     firm_handled_incident: Incident repaired by a firm
     application_owed: Firm asked to submit a notice after urgent work

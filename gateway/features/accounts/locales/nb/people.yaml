@@ -16,6 +16,7 @@ refusal_detail:
   AccountExists: Logg inn for å ta imot invitasjonen.
 field:
   national_id: Teksten inneholder et fødselsnummer eller D-nummer. Ta det bort; portalen lagrer ikke slike numre.
+  not_a_successor: Personen kan ikke ta over. Velg en annen.
 users:
   title: Brukere
   lead: Alle som kan logge inn på vegne av {firm}.
@@ -44,11 +45,11 @@ users:
   ask_release: Be en annen bekrefte
   access: Tilgang
   lock: Sperr brukeren
-  lock_words: Brukeren logges ut overalt med en gang og kan ikke handle på vegne av dere før dere åpner igjen.
+  lock_words: Brukeren logges ut med en gang og kan ikke handle på vegne av dere hos {utility} før dere åpner igjen. Åpne saker og bestillinger står ikke lenger på brukeren.
+  lock_elsewhere: "Sperren gjelder ikke hos {utilities}, der personen også er bruker for foretaket."
   locked_words: Brukeren er sperret.
   unlock: Åpne for brukeren
   remove: Fjern brukeren
-  remove_words: "{name} mister tilgangen og logges ut overalt. Navnet blir stående i saker og dokumenter."
   remove_yes: Ja, fjern brukeren
 role_help:
   firm_admin: Inviterer og sperrer brukere, endrer foretakets opplysninger.
@@ -110,7 +111,7 @@ join:
   has_account_words: Logg inn som vanlig. Så kan du ta imot invitasjonen.
   log_in: Logg inn for å ta imot
   new: Lag din egen bruker
-  mobile_help: Din egen mobil. Vi sender en kode på SMS for å bekrefte den, og hver gang du logger inn.
+  mobile_help: Vi sender en kode på SMS når du logger inn. Har du utenlandsk nummer, lar du feltet stå tomt og bruker en autentiseringsapp.
   send_code: Gå videre
   finish: Bekreft og bli bruker
   change: Rett opplysningene

@@ -134,6 +134,9 @@ trail:
     freeze_changed: Nedetid endret
     freeze_comes_up: Minnet om nedetid
     inactivity_warned: Varslet om ubrukt konto
+    person_deactivated: Sperret ubrukt konto
+    successor_chosen: Valgt til å ta over etter en kollega
+    firm_address_replaced: Foretakets e-postadresse byttet
     incident_water_changed: Vannet stengt eller satt på ved hendelse
     firm_handled_incident: Hendelse utbedret av foretak
     application_owed: Foretak bedt om melding etter hastearbeid

@@ -16,6 +16,7 @@ refusal_detail:
   AccountExists: Logg inn for å ta imot invitasjonen.
 field:
   national_id: Teksten inneheld eit fødselsnummer eller D-nummer. Ta det bort; portalen lagrar ikkje slike nummer.
+  not_a_successor: Personen kan ikkje ta over. Vel ein annan.
 users:
   title: Brukarar
   lead: Alle som kan logge inn på vegner av {firm}.
@@ -44,11 +45,11 @@ users:
   ask_release: Be ein annan stadfeste
   access: Tilgang
   lock: Sperr brukaren
-  lock_words: Brukaren blir logga ut overalt med ein gong og kan ikkje handle på vegner av dykk før de opnar igjen.
+  lock_words: Brukaren blir logga ut med ein gong og kan ikkje handle på vegner av dykk hos {utility} før de opnar igjen. Opne saker og bestillingar står ikkje lenger på brukaren.
+  lock_elsewhere: "Sperra gjeld ikkje hos {utilities}, der personen òg er brukar for føretaket."
   locked_words: Brukaren er sperra.
   unlock: Opne for brukaren
   remove: Fjern brukaren
-  remove_words: "{name} mistar tilgangen og blir logga ut overalt. Namnet blir ståande i saker og dokument."
   remove_yes: Ja, fjern brukaren
 role_help:
   firm_admin: Inviterer og sperrar brukarar, endrar opplysningane til føretaket.
@@ -110,7 +111,7 @@ join:
   has_account_words: Logg inn som vanleg. Så kan du ta imot invitasjonen.
   log_in: Logg inn for å ta imot
   new: Lag din eigen brukar
-  mobile_help: Din eigen mobil. Vi sender ein kode på SMS for å stadfeste han, og kvar gong du loggar inn.
+  mobile_help: Vi sender ein kode på SMS når du loggar inn. Har du utanlandsk nummer, lèt du feltet stå tomt og bruker ein autentiseringsapp.
   send_code: Gå vidare
   finish: Stadfest og bli brukar
   change: Rett opplysningane

@@ -134,6 +134,9 @@ trail:
     freeze_changed: Nedetid endra
     freeze_comes_up: Minna om nedetid
     inactivity_warned: Varsla om ubrukt konto
+    person_deactivated: Sperra ubrukt konto
+    successor_chosen: Vald til å ta over etter ein kollega
+    firm_address_replaced: E-postadressa til føretaket bytt
     incident_water_changed: Vatnet stengt eller sett på ved hending
     firm_handled_incident: Hending utbetra av føretak
     application_owed: Føretak bede om melding etter hastearbeid

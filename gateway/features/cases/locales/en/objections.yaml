@@ -16,6 +16,7 @@ objections:
   kind:
     opinion_answered: Opinion given
     opinion_open: Waiting for an opinion
+    firm_suspended: The firm is suspended
     unread_message: Unread message from the firm
     supplement: Supplement from the applicant
     survey_differs: Survey differs from the permit
@@ -23,6 +24,7 @@ objections:
 field:
   opinion_answered: Another unit has given its opinion. Read it on the case, and confirm.
   opinion_open: The case is waiting for an opinion. Confirm on the case if you do not want to wait.
+  firm_suspended: The firm is suspended. Confirm on the case if you want to proceed anyway.
   unread_message: The firm has sent a message. Read it on the case, and confirm.
   supplement: The applicant has added something to the case. Read it on the case, and confirm.
   survey_differs: The survey differs from the permit. Review the differences on the case, and confirm.

@@ -69,6 +69,8 @@ timeline:
   rename_contact: The contact person has a new name
   rename_caseworker: The caseworker has a new name
   unassign: Waiting for a new caseworker
+  pass_on: New caseworker
+  lose_contact: The case no longer has a contact person
 setup:
   title: Settings
   lead: Settings that apply to the whole utility.

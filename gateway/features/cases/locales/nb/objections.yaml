@@ -16,6 +16,7 @@ objections:
   kind:
     opinion_answered: Uttalelse er gitt
     opinion_open: Venter på uttalelse
+    firm_suspended: Foretaket er sperret
     unread_message: Ulest melding fra foretaket
     supplement: Ettersendt av søkeren
     survey_differs: Avvik i innmålingen
@@ -23,6 +24,7 @@ objections:
 field:
   opinion_answered: En annen enhet har uttalt seg. Les uttalelsen i saken, og bekreft.
   opinion_open: Saken venter på en uttalelse. Bekreft i saken hvis du ikke vil vente.
+  firm_suspended: Foretaket er sperret. Bekreft i saken hvis du vil gå videre likevel.
   unread_message: Foretaket har sendt en melding. Les den i saken, og bekreft.
   supplement: Søkeren har sendt mer til saken. Les det i saken, og bekreft.
   survey_differs: Innmålingen avviker fra tillatelsen. Se avvikene i saken, og bekreft.

@@ -69,6 +69,8 @@ timeline:
   rename_contact: Kontaktpersonen har fått nytt navn
   rename_caseworker: Saksbehandleren har fått nytt navn
   unassign: Saken venter på ny saksbehandler
+  pass_on: Ny saksbehandler
+  lose_contact: Saken har ikke lenger kontaktperson
 setup:
   title: Oppsett
   lead: Valg som gjelder hele vannverket.

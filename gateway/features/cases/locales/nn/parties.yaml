@@ -69,6 +69,8 @@ timeline:
   rename_contact: Kontaktpersonen har fått nytt namn
   rename_caseworker: Saksbehandlaren har fått nytt namn
   unassign: Saka ventar på ny saksbehandlar
+  pass_on: Ny sakshandsamar
+  lose_contact: Saka har ikkje lenger kontaktperson
 setup:
   title: Oppsett
   lead: Val som gjeld heile vassverket.

@@ -81,7 +81,6 @@ register:
   admin_email: Your email address
   admin_email_help: Use your own address, not a shared mailbox. You log in with it.
   admin_mobile: Your mobile number
-  admin_mobile_help: We send a code by SMS each time you log in.
   password: Password
   password_help: At least 10 characters. You can use a sentence.
   language: Language of messages to you

@@ -81,7 +81,6 @@ register:
   admin_email: E-posten din
   admin_email_help: Bruk din egen adresse, ikke en felles postkasse. Du logger inn med den.
   admin_mobile: Mobilnummeret ditt
-  admin_mobile_help: Vi sender en kode på SMS hver gang du logger inn.
   password: Passord
   password_help: Minst 10 tegn. Gjerne en setning.
   language: Språk i meldinger til deg

@@ -81,7 +81,6 @@ register:
   admin_email: E-posten din
   admin_email_help: Bruk di eiga adresse, ikkje ei felles postkasse. Du loggar inn med ho.
   admin_mobile: Mobilnummeret ditt
-  admin_mobile_help: Vi sender ein kode på SMS kvar gong du loggar inn.
   password: Passord
   password_help: Minst 10 teikn. Gjerne ei setning.
   language: Språk i meldingar til deg

@@ -28,6 +28,7 @@ sent_message:
   freeze_cancelled: Freeze cancelled
   freeze_moved: Freeze changed
   inactivity_warning: Inactive account warning
+  inactivity_lock: Unused account locked
   incident_not_taken_over: Colleague did not take over
   incident_taken_over: Incident taken over
   incident_handed_on: Request to take over an incident

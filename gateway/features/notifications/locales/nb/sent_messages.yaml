@@ -28,6 +28,7 @@ sent_message:
   freeze_cancelled: Nedetid avlyst
   freeze_moved: Nedetid endret
   inactivity_warning: Varsel om ubrukt konto
+  inactivity_lock: Ubrukt konto er sperret
   incident_not_taken_over: Kollega tok ikke over
   incident_taken_over: Hendelse tatt over
   incident_handed_on: Be en kollega ta over en hendelse

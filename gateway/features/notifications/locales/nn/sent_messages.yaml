@@ -28,6 +28,7 @@ sent_message:
   freeze_cancelled: Nedetid avlyst
   freeze_moved: Nedetid endra
   inactivity_warning: Varsel om ubrukt konto
+  inactivity_lock: Ubrukt konto er sperra
   incident_not_taken_over: Kollega tok ikkje over
   incident_taken_over: Hending teken over
   incident_handed_on: Be ein kollega ta over ei hending

@@ -51,6 +51,7 @@ wording:
     completion: Completion letter
   placeholder:
     absent: The absent colleague
+    address: The new e-mail address
     advice: Advice to the public
     answer: The firm's answer
     appeal: Sentence about the appeal deadline

@@ -51,6 +51,7 @@ wording:
     completion: Ferdigbrev
   placeholder:
     absent: Den som er borte
+    address: Den nye e-postadressen
     advice: Råd til publikum
     answer: Foretakets svar
     appeal: Setning om klagefristen

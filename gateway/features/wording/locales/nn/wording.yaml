@@ -51,6 +51,7 @@ wording:
     completion: Ferdigbrev
   placeholder:
     absent: Den som er borte
+    address: Den nye e-postadressa
     advice: Råd til publikum
     answer: Svaret frå føretaket
     appeal: Setning om klagefristen

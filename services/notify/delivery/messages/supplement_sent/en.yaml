@@ -1,5 +1,5 @@
 email:
-  subject: Update from the applicant in case {number}
+  subject: Update in case {number}
   body: |
     Hello,
 

@@ -1,5 +1,5 @@
 email:
-  subject: Nytt fra søkeren i sak {number}
+  subject: Nytt i sak {number}
   body: |
     Hei!
 

@@ -1,5 +1,5 @@
 email:
-  subject: Nytt frå søkjaren i sak {number}
+  subject: Nytt i sak {number}
   body: |
     Hei!
 

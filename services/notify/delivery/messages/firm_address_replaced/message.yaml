@@ -1,0 +1,4 @@
+audience: firm
+urgency: ordinary
+channels: [email]
+values: [firm, address, link]

@@ -95,8 +95,7 @@ class VisibleOrder:
             number=row.number,
             case=CaseLink(case_id=row.case_id, number=row.case_number),
             firm=row.firm,
-            firm_suspended=self.work.actor.audience == "operator"
-            and row.firm_status == "suspended",
+            firm_suspended=row.shows_suspension_to(self.work.actor),
             contact=row.contact,
             kind=row.kind,
             kind_title=order_kinds()[row.kind].label,

@@ -15,6 +15,7 @@ from services.cases.model.base import Base, Json
 from services.cases.model.case import Case, withheld_of
 from services.cases.model.case_indexes import PLACED_LAT, PLACED_LON
 from services.cases.model.read_models import KnownFirm
+from services.chassis.messages import Actor
 
 
 def _coordinate(sql: str, case_id: Mapped[str]) -> Mapped[float | None]:
@@ -84,6 +85,10 @@ class WorkOrder(Base):
     def changed_at(self) -> datetime:
         """Time of the order's latest change."""
         return self.log[-1].at if self.log else self.created_at
+
+    def shows_suspension_to(self, actor: Actor) -> bool:
+        """Return whether the firm is suspended, and the actor is staff."""
+        return actor.audience == "operator" and self.firm_status == "suspended"
 
 
 class OrderSetup(Base):

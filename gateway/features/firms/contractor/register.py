@@ -22,7 +22,7 @@ from gateway.ui.forms import (
     submit,
     validate,
 )
-from gateway.ui.page import page, redirect
+from gateway.ui.page import has_sms, page, redirect
 from gateway.ui.professions import profession_options
 from gateway.ui.routes import contractor_pages
 from services.chassis import clock
@@ -198,6 +198,7 @@ async def _progress_page(
         "contractor/register_progress.html",
         registration_id=registration_id,
         hint=known.get("hint", ""),
+        asks_mobile=has_sms(request) and bool(known.get("hint") or known.get("mobile") != "yes"),
         mobile_proven=known.get("mobile") == "yes",
         email_proven=known.get("email") == "yes",
         warnings=[each for each in known.get("warnings", "").split() if each in WARNINGS],

@@ -30,6 +30,8 @@ class CalendarEntry(Message):
     """Title of the order kind, the obligation or the case type."""
     case: CaseLink
     firm: FirmRef
+    firm_suspended: bool = False
+    """Whether the utility has suspended the firm of an order. Only staff are told."""
     place: str
     zone: str
     day: date = Field(alias="date")

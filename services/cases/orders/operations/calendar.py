@@ -34,7 +34,7 @@ def get_calendar(request: GetCalendar, work: Work) -> Calendar:
     zone = "" if by_firm else request.zone
     entries = [
         *(
-            _order(row, Interval(row.starts_at, row.ends_at).shown())
+            _order(work, row, Interval(row.starts_at, row.ends_at).shown())
             for row in orders.list_between(work, first, last, zone)
             if row.starts_at and row.ends_at
         ),
@@ -54,13 +54,14 @@ def _by_time(entry: CalendarEntry) -> tuple[date, time, str]:
     return entry.day, entry.hours.from_ if entry.hours else time.min, entry.entry_id
 
 
-def _order(row: WorkOrder, window: OrderTime) -> CalendarEntry:
+def _order(work: Work, row: WorkOrder, window: OrderTime) -> CalendarEntry:
     return CalendarEntry(
         kind="order",
         entry_id=row.id,
         title=order_kinds()[row.kind].label,
         case=CaseLink(case_id=row.case_id, number=row.case_number),
         firm=row.firm,
+        firm_suspended=row.shows_suspension_to(work.actor),
         place=row.place,
         zone=row.zone,
         day=window.day,

@@ -113,8 +113,8 @@ def test_firm_is_mailed_about_its_addresses_and_qualifications(known: Driver) ->
         [
             ("ny@muffe.example", "Bekreft e-postadressen til foretaket"),
             ("ny@muffe.example", "Stemmer opplysningene om foretaket fortsatt?"),
-            (FIRM_EMAIL, "ADK1-sertifikat er bekreftet"),
-            (FIRM_EMAIL, "ADK1-sertifikat er ikke godtatt"),
+            (FIRM_EMAIL, "ADK1-sertifikat er stadfesta"),
+            (FIRM_EMAIL, "ADK1-sertifikat er ikkje godteke"),
             (FIRM_EMAIL, "ADK1-sertifikat går ut 31. januar 2027"),
         ]
     )

@@ -65,6 +65,8 @@ def test_applicant_is_asked_for_consent_and_staff_are_notified_of_it(known: Driv
 
 def test_both_firms_are_notified_of_an_expired_takeover_request(known: Driver) -> None:
     known.consume(approved(firm_id="sluk", emails=FirmEmails(post="post@sluk.example")))
+    mailed(known)
+    known.post.mails.clear()
     known.consume(happened(TakeoverSettled, **BY_SLUK, reason="", settled="expired"))
     assert {FIRM_EMAIL, "post@sluk.example"} <= mailed(known).keys()
 

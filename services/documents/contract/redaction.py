@@ -51,12 +51,23 @@ class PhraseMatch(Message):
     """What is blacked out. A match can cover several lines, and two pages."""
 
 
+class NearMatch(Message):
+    """A word that is not removed, although it resembles a phrase or is a part of one."""
+
+    phrase: int = Field(ge=0)
+    """The phrase's index in the request."""
+    text: str
+    pages: list[int]
+
+
 class RedactionMatches(Message):
     """What the phrases of a redaction would remove."""
 
     counts: list[int]
     """The number of matches of each phrase, in the order of the request."""
     matches: list[PhraseMatch]
+    near_matches: list[NearMatch] = []
+    """At most 200."""
     pages_without_text: list[int]
     """Pages that are empty, scanned or in fonts that cannot be decoded. They need areas."""
     pages_with_pictures: list[int] = []

@@ -7,10 +7,10 @@ from the original: no text, metadata, attachments, hidden layers or earlier revi
 from __future__ import annotations
 
 import json
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from itertools import chain, groupby, pairwise
+from itertools import chain, groupby, islice, pairwise
 from typing import Any, BinaryIO
 
 import pikepdf
@@ -18,6 +18,7 @@ import pypdfium2
 from PIL import Image, ImageDraw
 
 from services.documents.inspection.binding import add_picture
+from services.documents.inspection.near_matches import find_near_matches
 from services.documents.inspection.page_pictures import render_page
 from services.documents.inspection.pdf_glyphs import GlyphReader
 from services.documents.inspection.search_text import SearchText
@@ -31,6 +32,7 @@ MARGIN = 2
 STEPS = 100_000
 """The resolution of an area, per side of the page."""
 MAX_CONTEXT = 400
+MAX_NEAR_MATCHES = 200
 
 
 def redact(
@@ -53,12 +55,17 @@ def redact(
         raise ValueError("too many pages")
     source.init_forms()
     reader = GlyphReader(file, source)
-    found = list(_search(source, reader, phrases)) if phrases or list_matches else []
+    near: dict[tuple[int, str], list[int]] = defaultdict(list)
+    found = list(_search(source, reader, phrases, near)) if phrases or list_matches else []
     counts = Counter(match["phrase"] for match in found)
     header = {
         "pages": len(source),
         "matches": [counts[index] for index in range(len(phrases))],
         "listed": found[:list_matches],
+        "near": [
+            {"phrase": index, "text": text[:MAX_CONTEXT], "pages": pages}
+            for (index, text), pages in islice(near.items(), MAX_NEAR_MATCHES)
+        ],
         "pages_without_text": reader.pages_without_text,
         "pages_with_pictures": reader.pages_with_pictures,
     }
@@ -87,10 +94,16 @@ def _scale(page: pypdfium2.PdfPage) -> float:
 
 
 def _search(
-    source: pypdfium2.PdfDocument, reader: GlyphReader, phrases: Sequence[str]
+    source: pypdfium2.PdfDocument,
+    reader: GlyphReader,
+    phrases: Sequence[str],
+    near: Mapping[tuple[int, str], list[int]],
 ) -> Iterator[dict[str, Any]]:
-    """Yield each visible match. Only two pages' text is in memory at a time."""
-    wanted = [SearchText(phrase) for phrase in phrases]
+    """Yield each visible match, and add each near match's pages to `near`.
+
+    Only two pages' text is in memory at a time.
+    """
+    wanted, removed = [SearchText.of_phrase(phrase) for phrase in phrases], set[Glyph]()
     load = lru_cache(maxsize=2)(source.get_page)
     layouts = (PageLayout(reader.read(index + 1)) for index in range(len(source)))
     for layout, following in pairwise(
@@ -98,6 +111,7 @@ def _search(
     ):
         for index, phrase in enumerate(wanted):
             for match in layout.find(phrase, following):
+                removed.update(match.glyphs)
                 areas = [
                     {"page": number, **sides}
                     for number, glyphs in groupby(match.glyphs, lambda glyph: glyph.page)
@@ -107,6 +121,8 @@ def _search(
                 if areas:
                     context = "".join(filter(str.isprintable, match.context))[:MAX_CONTEXT]
                     yield {"phrase": index, "context": " ".join(context.split()), "areas": areas}
+        for each in find_near_matches(layout.in_file_order.glyphs, phrases, removed):
+            near[each].append(layout.lines[0].page)
 
 
 def _joined(glyphs: Iterable[Glyph]) -> list[Box]:

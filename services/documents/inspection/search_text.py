@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
@@ -10,6 +11,10 @@ HYPHENS = frozenset("-\u2010\u2011\u00ad\u0002\ufffe")
 """PDFium reports a hyphen at the end of a line as U+0002 or U+FFFE."""
 APOSTROPHES = frozenset("'`\u00b4\u02b9\u02bb\u02bc\u2018\u2019\u201b\u2032\uff07")
 MINUS = "\u2212"
+RING = "\u030a"
+"""Not dropped like the accents, since å is a letter of its own: `Ås` must not remove `plast`."""
+_PREFIX = re.compile(r"^\(?(\+|00) ?(47\)?(?=([ .-]?\d){8}$)|(?=\d([ .()-]*\d){8,}$))")
+"""Norway's country code before a phone number, or the `+` or `00` before another country's."""
 
 
 @lru_cache(maxsize=4096)
@@ -22,7 +27,10 @@ def _fold(character: str) -> str:
         return " "
     if character in APOSTROPHES:
         return "'"
-    return "" if category == "Cf" else unicodedata.normalize("NFKD", character).casefold()
+    if category == "Cf":
+        return ""
+    parts = unicodedata.normalize("NFKD", character).casefold().replace("æ", "ae")
+    return "".join(each for each in parts if each == RING or not unicodedata.combining(each))
 
 
 class SearchText:
@@ -46,17 +54,25 @@ class SearchText:
                 self._indexes += [index] * len(folded)
         self.letters = "".join(letters)
 
+    @classmethod
+    def of_phrase(cls, phrase: str) -> SearchText:
+        """Return what to search for: of a phone number, the part that all its forms have."""
+        return cls(_PREFIX.sub("", phrase).strip())
+
     def find(self, phrase: SearchText) -> Iterator[list[int]]:
         """Yield the character indexes of each match, extended to whole words.
 
         A match that has a space which the phrase lacks must begin a word, so that `Eva` is found
-        in `E v a` but not in `hele vannet`.
+        in `E v a` but not in `hele vannet`. A country code counts as a word of its own.
         """
         start = self.letters.find(phrase.letters) if phrase.letters else -1
         while start >= 0:
             end = start + len(phrase.letters)
             gaps = {at - start for at in range(start, end) if at in self._word_starts}
-            if all(map(phrase.breaks_at, gaps)) or not self.continues_word(start):
+            begins = not self.continues_word(start) or self.letters.endswith(
+                ("+47", "0047"), 0, start
+            )
+            if begins or all(map(phrase.breaks_at, gaps)):
                 yield self.whole_words(start, end)
             start = self.letters.find(phrase.letters, start + 1)
 

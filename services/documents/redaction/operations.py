@@ -24,6 +24,7 @@ from services.documents.contract.parts import part_key
 from services.documents.contract.redaction import (
     MAX_MATCHES,
     MAX_PAGES,
+    NearMatch,
     PhraseMatch,
     Redaction,
     RedactionMatches,
@@ -51,6 +52,7 @@ class _Header(Message):
     pages: int
     matches: list[int]
     listed: list[PhraseMatch]
+    near: list[NearMatch]
     pages_without_text: list[int]
     pages_with_pictures: list[int]
 
@@ -63,6 +65,7 @@ def find_redaction_matches(request: FindRedactionMatches, work: Work) -> Redacti
     return RedactionMatches(
         counts=header.matches,
         matches=header.listed,
+        near_matches=header.near,
         pages_without_text=header.pages_without_text,
         pages_with_pictures=header.pages_with_pictures,
     )

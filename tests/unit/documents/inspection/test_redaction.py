@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import itertools
 import json
 from collections.abc import Sequence
 from typing import Any
@@ -259,3 +260,47 @@ def test_no_copy_is_made_if_the_parsers_disagree_about_the_pages() -> None:
     original = saved(pdf).replace(b"/Count 2", b"/Count 1")
     with pytest.raises(ValueError, match="ambiguous"):
         redacted(original, NAME)
+
+
+def search(text: str, phrase: str) -> dict[str, Any]:
+    source, out = io.BytesIO(), io.BytesIO()
+    document([[(20, 200, text)]]).save(source)
+    source.seek(0)
+    redact(source, out, phrases=[phrase], areas=[], description="", max_pages=1, list_matches=9)
+    return json.loads(out.getvalue())
+
+
+SPELLINGS = [
+    ["Linnéa Sæther", "LINNEA SÆTHER", "Linnea Saether"],
+    [
+        "98765432",
+        "987 65 432",
+        "+47 987 65 432",
+        "+4798 76 54 32",
+        "004798765432",
+        "(+47) 98765432",
+    ],
+    ["+48 512 345 678", "0048512345678", "+48512345678"],
+]
+
+
+@pytest.mark.parametrize("forms", SPELLINGS, ids=lambda forms: forms[0])
+def test_each_spelling_finds_every_other(forms: list[str]) -> None:
+    pairs = itertools.product(forms, repeat=2)
+    assert [(a, b) for a, b in pairs if search(f"Til {a} i dag", b)["matches"] != [1]] == []
+
+
+@pytest.mark.parametrize(
+    ("text", "phrase", "matches", "near"),
+    [
+        ("Bjørn Håkonsen og Bjorn Haakonsen", "Bjørn Håkonsen", 1, ["Bjorn", "Haakonsen"]),
+        ("Turid Fjellvang. Hilsen Fjelvang", NAME, 1, ["Fjelvang"]),
+        ("Turid Fjellvang er Turid", NAME, 1, ["Turid"]),
+        ("Turid Fjellvang bor i Fjordby", NAME, 1, []),
+        ("Rør av plast", "Ås", 0, []),
+    ],
+)
+def test_similar_words_are_pointed_out_but_not_removed(text, phrase, matches, near) -> None:
+    found = search(text, phrase)
+    assert (found["matches"], [each["text"] for each in found["near"]]) == ([matches], near)
+    assert all(each["pages"] == [1] for each in found["near"])

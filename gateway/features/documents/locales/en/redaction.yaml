@@ -16,6 +16,8 @@ redaction:
   found: "Matches to be redacted: {number}"
   review: Nothing is saved yet. Check the matches, which are outlined on the pages, and then save.
   no_matches: No matches. Check the spelling, or remove the line and mark the area.
+  near: Similar words that are not removed
+  near_words: To remove one of them, enter it on a line of its own and show the matches again.
   pages_without_text: Pages without searchable text
   pages_with_pictures: Pages with pictures that you must check yourself
   no_text: The portal cannot search the content of this page. Read it yourself, and mark what should be removed.

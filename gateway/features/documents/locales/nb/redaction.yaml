@@ -16,6 +16,8 @@ redaction:
   found: "Treff som blir sladdet: {number}"
   review: Ingenting er lagret ennå. Se over treffene, som er rammet inn på sidene, og lagre.
   no_matches: Ingen treff. Sjekk stavemåten, eller fjern linjen og merk området.
+  near: Lignende ord som ikke blir sladdet
+  near_words: Skal et av dem bort, skriver du det på en egen linje og viser treffene igjen.
   pages_without_text: Sider uten søkbar tekst
   pages_with_pictures: Sider med bilder som du må se over selv
   no_text: Portalen kan ikke søke i innholdet på denne siden. Les den selv, og merk det som skal fjernes.

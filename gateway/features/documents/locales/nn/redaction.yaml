@@ -16,6 +16,8 @@ redaction:
   found: "Treff som blir sladda: {number}"
   review: Ingenting er lagra enno. Sjå over treffa, som er ramma inn på sidene, og lagre.
   no_matches: Ingen treff. Sjekk stavemåten, eller fjern linja og merk området.
+  near: Liknande ord som ikkje blir sladda
+  near_words: Skal eitt av dei bort, skriv du det på ei eiga linje og viser treffa igjen.
   pages_without_text: Sider utan søkbar tekst
   pages_with_pictures: Sider med bilete som du må sjå over sjølv
   no_text: Portalen kan ikkje søkje i innhaldet på denne sida. Les henne sjølv, og merk det som skal fjernast.

@@ -9,7 +9,7 @@ import pytest
 from httpx import AsyncClient
 
 from services.documents.contract.operations import FindRedactionMatches, GetDocument, RedactDocument
-from services.documents.contract.redaction import Area, PhraseMatch, RedactionMatches
+from services.documents.contract.redaction import Area, NearMatch, PhraseMatch, RedactionMatches
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.features.documents.test_case_archive import shielded
 from tests.unit.gateway.people import SIGRID, by_cookie
@@ -28,7 +28,11 @@ async def test_phrases_are_saved_only_after_their_matches_were_shown(
     bus.answer(
         FindRedactionMatches,
         RedactionMatches(
-            counts=[1], matches=[match], pages_without_text=[3], pages_with_pictures=[2]
+            counts=[1],
+            matches=[match],
+            near_matches=[NearMatch(phrase=0, text="Tvedt", pages=[3])],
+            pages_without_text=[3],
+            pages_with_pictures=[2],
         ),
     )
 
@@ -41,6 +45,7 @@ async def test_phrases_are_saved_only_after_their_matches_were_shown(
     assert bus.of(RedactDocument) == []
     for expected in (
         "Treff som blir sladdet: 1",
+        "<strong>Tvedt:",
         "av &lt;b&gt;O’Tveit",
         'href="#side-2"',
         'href="#side-3"',

@@ -33,6 +33,8 @@ from services.chassis.wake import wake
 
 FINAL_PASS_DELAY = timedelta(minutes=10)
 """Delay before the final pass; longer than a service token, which may carry the old name."""
+MAX_EMPTY_UPDATES = 10
+"""Updates without cases per transaction. Most changes to a person affect no case."""
 
 
 def begin(
@@ -46,9 +48,17 @@ def begin(
 
 
 def continue_next(work: Work) -> int:
-    """Process one batch of the longest-waiting update and return the number of cases."""
-    update = updates.lock_next(work.session, work.now)
-    return _continue(work, update) if update else 0
+    """Process one batch of the longest-waiting update that has cases, and return their number.
+
+    Returns 0, which pauses the task, only if no update is due.
+    """
+    for _ in range(MAX_EMPTY_UPDATES):
+        update = updates.lock_next(work.session, work.now)
+        if update is None:
+            return 0
+        if count := _continue(work, update):
+            return count
+    return 1
 
 
 def _continue(work: Work, update: CaseUpdate) -> int:

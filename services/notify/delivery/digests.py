@@ -14,6 +14,7 @@ from services.notify.delivery.messages.catalogue import message
 from services.notify.delivery.messages.rendering import email_of
 from services.notify.delivery.model.preferences import Gathered
 from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
+from services.notify.delivery.store import preferences
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 
@@ -30,6 +31,13 @@ def send(work: Work, gathered: Sequence[Gathered]) -> int:
     for items in digests.values():
         _queue(work, items)
     return len(gathered)
+
+
+def pass_on(work: Work, person_id: str) -> None:
+    """Send the items to which the person has lost the right to whoever has it now."""
+    for each in preferences.lock_gathered(work.session, person_id):
+        if not readdress(work, _as_delivery(work, each)):
+            work.session.delete(each)
 
 
 def _queue(work: Work, items: Sequence[Gathered]) -> None:

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.notify.contract.roles import DUTY, SEMINAR_GUESTS
+from services.notify.delivery import digests
+from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.incidents.colleagues import ask_to_take_over
 from services.notify.incidents.locked_incident import LockedIncident
@@ -31,6 +34,10 @@ def release(work: Work, person_id: str, successor_id: str = "") -> None:
     for incident in incidents.list_held_by(session, person_id):
         if not person.holds(DUTY, incident.utility):
             _hand_on(work, incident)
+    # Now, and not when they are due: by then a later message may have made them untrue.
+    digests.pass_on(work, person_id)
+    for waiting in deliveries.lock_waiting(session, person_id):
+        LockedDelivery(work, waiting).follow_capacity()
     phone_schedule.publish_for_person(work, person_id)
     notify_if_unreachable(work, person_id)
 

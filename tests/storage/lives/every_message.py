@@ -160,7 +160,7 @@ class Office:
             preferences.put(work.session, self.worker.user_id, gathered=True)
         self._raise(SupplementAccepted)
         with self._work() as work:
-            digests.send(work, preferences.take_all(work.session, self.worker.user_id))
+            digests.send(work, preferences.lock_gathered(work.session, self.worker.user_id))
             preferences.put(work.session, self.worker.user_id, gathered=False)
 
     def _about_accounts_and_firms(self):

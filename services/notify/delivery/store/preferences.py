@@ -95,7 +95,7 @@ def erase(session: Session, person_id: str) -> None:
     session.execute(delete(Preference).where(Preference.person_id == person_id))
 
 
-def take_all(session: Session, person_id: str) -> Sequence[Gathered]:
-    """Remove and return a person's digest items, due or not."""
-    theirs = delete(Gathered).where(Gathered.person_id == person_id)
-    return session.scalars(theirs.returning(Gathered)).all()
+def lock_gathered(session: Session, person_id: str) -> Sequence[Gathered]:
+    """Lock and return a person's digest items, due or not."""
+    theirs = select(Gathered).filter_by(person_id=person_id).order_by(Gathered.id)
+    return session.scalars(theirs.with_for_update()).all()

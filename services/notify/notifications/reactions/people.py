@@ -5,9 +5,6 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
-from services.notify.delivery import digests
-from services.notify.delivery.locked_delivery import LockedDelivery
-from services.notify.delivery.store import deliveries, preferences
 from services.notify.directory import store as contacts
 from services.notify.directory.model import Contact
 from services.notify.privacy import personal_data
@@ -28,7 +25,4 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
     blank = {"name": "", "email": "", "language": "nb", "posts": []}
     contacts.upsert(session, Contact, ended, at_first=blank)
     release(work, person_id)
-    digests.send(work, preferences.take_all(session, person_id))
-    for row in deliveries.lock_waiting(session, person_id):
-        LockedDelivery(work, row).follow_capacity()
     personal_data.erase(session, person_id, work.now)

@@ -59,14 +59,14 @@ def test_a_message_that_has_waited_goes_to_the_present_holder(known, wait, holde
     steps = wait(known)
     next(steps)
     tried = len(known.post.mails)
-    known.know_nora(
-        revision=2, **({"email": "ny@muffe.example"} if holder == "the same" else {"firms": []})
-    )
     if holder == "the new contact":
         known.know_nora(person_id="per", email=PER, mobile=None)
         known.consume(
             happened(ContactChanged, revision=6, contact=PersonRef(person_id="per", name="Per"))
         )
+    known.know_nora(
+        revision=2, **({"email": "ny@muffe.example"} if holder == "the same" else {"firms": []})
+    )
     set_time(known, at(4, 9))
     next(steps, None)
     known.deliver()
@@ -81,3 +81,17 @@ def test_a_message_that_has_waited_goes_to_the_present_holder(known, wait, holde
             "the firm": [] if is_text else [FIRM_EMAIL],
         }[holder]
     )
+
+
+@pytest.mark.parametrize("wait", [retry, digest, quiet_hours])
+def test_a_message_is_passed_on_before_a_later_one_can_outdate_it(known, wait):
+    set_time(known, at(3, 23))
+    next(wait(known))
+    tried = len(known.post.mails)
+    known.know_nora(person_id="per", email=PER, mobile=None)
+    known.consume(
+        happened(ContactChanged, revision=6, contact=PersonRef(person_id="per", name="Per"))
+    )
+    known.know_nora(revision=2, firms=[])
+    known.deliver()
+    assert [to for to, _ in known.post.mails[tried:]] == [PER]

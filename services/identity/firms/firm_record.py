@@ -29,6 +29,7 @@ from services.identity.contract.events.firms import (
     FirmNameDecided,
     FirmProfessionsAsked,
     FirmProfessionsDecided,
+    FirmRegistered,
 )
 from services.identity.contract.types.enums import FirmRole, FirmStatus
 from services.identity.contract.types.firms import (
@@ -42,6 +43,7 @@ from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.firms.rules import ensure_firm_name, is_registered
 from services.identity.firms.store import firm_search
 from services.identity.model.firms import Firm, FirmAtUtility
+from services.identity.people.account import Account
 from services.identity.store import enhetsregisteret, firms, people, sends
 
 E = TypeVar("E", bound=FirmEvent)
@@ -88,24 +90,32 @@ class FirmRecord:
 
     @classmethod
     def apply_for_approval(
-        cls, work: Work, firm: Firm, utility: str, profile: dict[str, Any]
+        cls, work: Work, firm: Firm, utility: str, person_id: str, profile: dict[str, Any] | None
     ) -> Self:
         """Queue a firm for the utility's approval. The caller holds the firm's lock.
 
-        A rejected firm may reapply. Raises FirmKnown.
+        A rejected firm may reapply. Without a `profile` it continues as it was. With one, nothing
+        of the rejected application remains, since a stranger may have made it. Raises FirmKnown.
         """
         ensure_may_register(work, firm.orgnr, utility)
         known = firms.find(work.session, firm.firm_id, utility)
         if known is None:
             known = FirmAtUtility(firm_id=firm.firm_id, utility=utility)
-        for name, value in profile.items():
+        for name, value in (profile or {}).items():
             setattr(known, name, value)
         known.status, known.reason = "waiting", ""
         known.asked_at = known.confirmed_at = work.now
         known.decided_at = known.decided_by = None
         work.session.add(known)
         work.session.flush()
-        return cls(work, firm, known)
+        record, changed = cls(work, firm, known), set[str]()
+        if profile:
+            changed = {person_id, *people.remove_all_members(work.session, firm.firm_id, utility)}
+            people.join_firm(work.session, person_id, firm.firm_id, utility, REGISTRANT_ROLES)
+        record.emit(FirmRegistered)
+        for each in sorted(changed):
+            Account.lock(work, each).publish(utility)
+        return record
 
     def emit(self, event: type[E], **facts: Any) -> None:
         """Increment the firm's revision and publish `event` with the firm's current details.

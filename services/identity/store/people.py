@@ -170,11 +170,12 @@ def members(session: Session, firm_id: str, utility: str) -> list[tuple[Person, 
 
 
 def remove_all_members(session: Session, firm_id: str, utility: str) -> list[str]:
-    """Delete all of a firm's memberships at a utility; return the ids of the people removed."""
+    """Delete a firm's memberships at a utility, except the utility's locks; return whose."""
     return list(
         session.scalars(
             delete(Membership)
             .where(Membership.firm_id == firm_id, Membership.utility == utility)
+            .where(~Membership.locked_by_utility)
             .returning(Membership.person_id)
         )
     )

@@ -67,10 +67,10 @@ def test_private_person_is_referred_to_the_municipality(new_client: NewClient) -
 
 def test_a_missing_field_is_named(new_client: NewClient) -> None:
     body = registration()
-    del body["admin"]["mobile"]
+    del body["admin"]["email"]
     answer = new_client().request("POST", "/registrations", json=body)
     assert [(e["field"], e["code"]) for e in answer.json()["errors"]] == [
-        ("admin.mobile", "missing")
+        ("admin.email", "missing")
     ]
 
 

@@ -121,10 +121,10 @@ PUBLISHERS = {
     # These publish the same rights as a loss above, and are tested with their features.
     "deprovision": removed,
     "_update": roles,
-    "_finish_if_proven": removed,
+    "apply_for_approval": removed,
     "import_person": roles,
     # These take no right away.
-    **dict.fromkeys(("publish", "unlock", "join", "ask_utility", "merge_firm", "update_me")),
+    **dict.fromkeys(("publish", "unlock", "join", "merge_firm", "update_me")),
     **dict.fromkeys(("set_mobile", "release_mobile", "publish_marked_people", "_make_person")),
     "_import_user": None,
 }

@@ -9,7 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.keyed_hash import same
 from services.identity.catalogue.trades import ensure_professions, offered
 from services.identity.contract.errors import LinkExpired
-from services.identity.contract.events.firms import FirmAddressReplaced, FirmChanged, FirmRegistered
+from services.identity.contract.events.firms import FirmAddressReplaced, FirmChanged
 from services.identity.contract.operations.firm_profile import (
     AskUtility,
     ConfirmFirm,
@@ -27,10 +27,9 @@ from services.identity.contract.types.firm_profile import (
     ProvenAddress,
     UndeliverableAddress,
 )
-from services.identity.firms.firm_record import REGISTRANT_ROLES, FirmRecord
+from services.identity.firms.firm_record import FirmRecord
 from services.identity.firms.store import addresses
 from services.identity.model.firms import AddressChange, FirmAtUtility
-from services.identity.people.account import Account
 from services.identity.store import firms, people, utilities
 
 VERIFICATION_LIFETIME = timedelta(days=7)
@@ -135,19 +134,20 @@ def list_firm_standings(_request: ListFirmStandings, work: Work) -> FirmStanding
 def ask_utility(request: AskUtility, work: Work) -> FirmStandings:
     """Apply for approval at another utility, with the caller as the firm's administrator there.
 
-    Copies the current profile, without professions that the utility does not offer. Raises
-    FirmNotFound, UnknownUtility, and FirmKnown if the firm is already pending or approved there.
+    Copies the current profile, without professions that the utility does not offer, unless the
+    caller is the administrator of a rejected application there. Raises FirmNotFound,
+    UnknownUtility, and FirmKnown if the firm is already pending or approved there.
     """
     record = FirmRecord.own(work)
     chosen = utilities.get(work.session, request.utility).professions
     firm = firms.lock_by_orgnr(work.session, record.firm.orgnr)
     profile = {name: getattr(record.known, name) for name in COPIED_FIELDS}
     profile["professions"] = sorted(offered(chosen).intersection(record.known.professions))
-    there = FirmRecord.apply_for_approval(work, firm, request.utility, profile)
     person_id = work.actor.user_id
-    people.join_firm(work.session, person_id, firm.firm_id, request.utility, REGISTRANT_ROLES)
-    there.emit(FirmRegistered)
-    Account.lock(work, person_id).publish(request.utility)
+    continues = "firm_admin" in _roles_by_utility(work, record).get(request.utility, ())
+    FirmRecord.apply_for_approval(
+        work, firm, request.utility, person_id, None if continues else profile
+    )
     return _statuses(work, record)
 
 
@@ -226,10 +226,20 @@ def _profile(work: Work, record: FirmRecord) -> FirmProfile:
     )
 
 
+def _roles_by_utility(work: Work, record: FirmRecord) -> dict[str, list[str]]:
+    """Return the caller's roles in the firm at each utility where they are its user."""
+    places = (each.membership for each in people.firms_of(work.session, work.actor.user_id))
+    return {x.utility: x.roles for x in places if x.firm_id == record.firm.firm_id}
+
+
 def _statuses(work: Work, record: FirmRecord) -> FirmStandings:
-    """Build the list of all utilities with this firm's status at each."""
-    session = work.session
-    known = {at.utility: at for at in firms.at_every_utility(session, record.firm.firm_id)}
+    """List all utilities, with the firm's status at those where the caller is its user.
+
+    Anyone can register an organisation number, so being a user at one proves nothing at another.
+    """
+    session, own = work.session, _roles_by_utility(work, record)
+    everywhere = firms.at_every_utility(session, record.firm.firm_id)
+    known = {at.utility: at for at in everywhere if at.utility in own}
     return FirmStandings(
         items=[
             FirmStanding(utility=utility.utility, name=utility.name)

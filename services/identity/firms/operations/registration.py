@@ -12,7 +12,6 @@ from services.chassis.settings import settings
 from services.identity.catalogue.common_passwords import is_common
 from services.identity.catalogue.trades import ensure_professions, offered
 from services.identity.contract.errors import LinkExpired
-from services.identity.contract.events.firms import FirmRegistered
 from services.identity.contract.events.secrets import LinkIssued
 from services.identity.contract.operations.registration import (
     GetRegistration,
@@ -25,7 +24,6 @@ from services.identity.contract.types.enums import FirmStatus
 from services.identity.contract.types.firms import FirmDetails
 from services.identity.contract.types.registration import RegistrationReceipt
 from services.identity.firms.firm_record import (
-    REGISTRANT_ROLES,
     FirmRecord,
     copy_registry_data,
     ensure_may_register,
@@ -36,7 +34,6 @@ from services.identity.firms.rules import ensure_firm_name, ensure_not_private_p
 from services.identity.login.phone_code import PhoneCode
 from services.identity.login.rules.passwords import validate_password
 from services.identity.model.people import Person, Registration
-from services.identity.people.account import Account
 from services.identity.people.rules.lifetimes import REGISTRATION
 from services.identity.people.views import warnings_of
 from services.identity.store import (
@@ -206,17 +203,10 @@ def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
     profile = profile_of(described, described.emails, registration.professions)
     # Use the målform from Enhetsregisteret if known, otherwise the administrator's language.
     profile["language"] = answer.language if answer and answer.found else registration.language
-    record = FirmRecord.apply_for_approval(
-        work, firm, registration.utility, {**profile, "language_chosen": False}
-    )
-    person = _administrator(work, registration)
-    utility = registration.utility
-    dismissed = people.remove_all_members(work.session, firm.firm_id, utility)
-    people.join_firm(work.session, person.person_id, firm.firm_id, utility, REGISTRANT_ROLES)
+    profile["language_chosen"] = False
+    person_id = _administrator(work, registration).person_id
+    record = FirmRecord.apply_for_approval(work, firm, registration.utility, person_id, profile)
     registration.done_at, registration.password = work.now, ""
-    record.emit(FirmRegistered)
-    for person_id in sorted({*dismissed, person.person_id}):
-        Account.lock(work, person_id).publish(utility)
     return record.known.status
 
 

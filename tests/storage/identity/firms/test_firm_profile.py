@@ -215,7 +215,24 @@ def test_firm_can_apply_to_another_utility_when_logged_in(
     driver.request(RejectFirm(firm_id=firm_id, reason="Ikke her"), driver.registrar(TRAINING))
     turned_down = driver.request(ListFirmStandings(), nora).items[1]
     assert (turned_down.status, turned_down.reason) == ("rejected", "Ikke her")
+    driver.request(UpdateFirm(municipality="Askøy"), driver.actor(session))
     assert driver.request(AskUtility(utility=TRAINING), nora).items[1].status == "waiting"
+    assert driver.request(GetFirmProfile(), driver.actor(session)).municipality == "Askøy"
+
+
+def test_a_stranger_with_the_firms_number_learns_nothing_and_leaves_nothing(driver, firm_id, nora):
+    email, mobile = "fremmed@eksempel.example", "+4790000088"
+    driver.registered(utility=TRAINING, admin={"email": email, "mobile": mobile})
+    stranger = driver.actor(driver.log_in(email, mobile=mobile))
+    standings = driver.request(ListFirmStandings(), stranger).items
+    assert [each.status for each in standings] == [None, "waiting"]
+
+    driver.request(UpdateFirm(emails=NewEmails(post=NEW)), stranger)
+    driver.request(RejectFirm(firm_id=firm_id, reason="Ikke deres"), driver.registrar(TRAINING))
+    driver.request(AskUtility(utility=TRAINING), nora)
+    people = driver.request(GetFirm(firm_id=firm_id), driver.registrar(TRAINING)).people
+    assert [person.email for person in people] == [NORA]
+    assert isinstance(driver.refused(followed(driver, NEW)), LinkExpired)
 
 
 def test_the_annual_reminder_is_repeated_after_30_days(driver: Driver, firm_id: str) -> None:

@@ -49,6 +49,7 @@ async def render_error(request: Request, problem: Problem) -> Response:
         "shared/error.html",
         status=problem.status,
         problem=problem,
+        afterwards=_page_to_return_to(request),
     )
 
 
@@ -92,13 +93,15 @@ def _small_page(portal: Portal, language: Language, title: str, phone: str, them
 
 def _login_path(request: Request) -> str:
     """Return the login path with a link back to this page. An expired login attempt starts over."""
-    path = request.url.path
-    if path.startswith("/logg-inn/"):
+    if request.url.path.startswith("/logg-inn/"):
         return f"/logg-inn?utlogget={LATE}"
-    query = f"?{request.url.query}" if request.url.query else ""
-    back = path + query if request.method in SAFE_METHODS else _referring_page(request)
     was_in = "&utlogget=1" if cookies.SESSION in request.cookies else ""
-    return f"/logg-inn?til={quote(back)}{was_in}"
+    return f"/logg-inn?til={quote(_page_to_return_to(request))}{was_in}"
+
+
+def _page_to_return_to(request: Request) -> str:
+    query = f"?{request.url.query}" if request.url.query else ""
+    return request.url.path + query if request.method in SAFE_METHODS else _referring_page(request)
 
 
 def _referring_page(request: Request) -> str:
@@ -125,9 +128,10 @@ def _parent_page(request: Request) -> str:
 async def _error_page_caller(request: Request, problem: Problem) -> Caller:
     """Return the caller for an error page's menu.
 
-    If a 404 or 403 was raised before authentication ran, authenticate the request here.
+    If the access check did not run or did not pass, authenticate the request here.
     """
-    if problem.code in ("PageNotFound", "RoleMissing") and "caller" not in request.scope:
+    is_no_access = problem.code in ("PageNotFound", "RoleMissing", "ActingChanged")
+    if is_no_access and "caller" not in request.scope:
         with suppress(Refusal, CallFailed):
             gateway = gateway_of(request)
             caller = await recognise(request, gateway, required=False, any_origin=True)

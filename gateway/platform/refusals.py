@@ -87,6 +87,12 @@ class SignInNeeded(GatewayRefusal):
     kind = "unauthenticated"
 
 
+class ActingChanged(GatewayRefusal):
+    """The form was loaded for another firm or utility than the session now acts for."""
+
+    kind = "conflict"
+
+
 class QuestionsChanged(GatewayRefusal):
     """A stored one-page form answers questions that have since changed their meaning."""
 

@@ -119,6 +119,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "modules_off": modules_off(request, caller),
         "has_sms": has_sms(request),
         "csrf": caller.csrf,
+        "whose": caller.whose,
         "new_key": new_id,
         "posted": request.method == "POST",
         "path": here,

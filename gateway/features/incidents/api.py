@@ -10,20 +10,20 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.emergency.duty_centre import duty_centre_of
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import Receipt, secret_of
 from gateway.emergency.report import EmergencyBody
 from gateway.features.incidents.availability import ensure_duty_centre
+from gateway.features.incidents.duty_centre import duty_centre_of
 from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.photo_form import PHOTO_FORM
 from gateway.platform.api.router import resource
 from gateway.platform.session import AnyOrigin
-from gateway.platform.state import Gateway, gateway_of
+from gateway.platform.state import gateway_of
 from gateway.ui.site_context import SiteContextCache
-from services.chassis.messages import Message, is_practice
+from services.chassis.messages import Message
 
 router = resource("emergencies", 409, 413)
 
@@ -46,7 +46,7 @@ async def report_emergency(
 ) -> Taken:
     gateway = gateway_of(http)
     facts = body.facts()
-    facts["utility"] = await _existing(gateway, body.utility, await duty_centre_of(http, caller))
+    facts["utility"] = await duty_centre_of(http, caller, body.utility)
     ensure_duty_centre(gateway, facts["utility"])
     facts["language"] = caller.language
     report = await gateway.part(EmergencyLane).take_in(facts, caller.key, caller.address)
@@ -74,15 +74,3 @@ async def send_photo(
 ) -> Response:
     await upload_photo(http, caller, await own_report(http, caller, reference, secret))
     return Response(status_code=204)
-
-
-async def _existing(gateway: Gateway, stated: str | None, here: str) -> str:
-    """Return the utility whose duty centre to alert: the one `stated`, or else the current one.
-
-    Unknown and training utilities are ignored, because they have no one on call.
-    """
-    if stated is None or is_practice(here) or gateway.portals.is_for_training(stated):
-        return here
-    if stated == here or not await gateway.part(SiteContextCache).may_exist(stated):
-        return here
-    return stated

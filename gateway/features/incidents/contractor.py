@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from fastapi import Request, Response
 
 from gateway.emergency import receipt
-from gateway.emergency.duty_centre import duty_centre_of
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.report import EmergencyBody
 from gateway.features.incidents.availability import ensure_duty_centre, has_duty_centre
+from gateway.features.incidents.duty_centre import duty_centre_of
 from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.features.incidents.reporter import find_reporter
 from gateway.platform.session import AnyOrigin, Caller
@@ -19,6 +20,7 @@ from gateway.ui.forms import PostedForm, on_refusal, read_form, validate, with_i
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.positions import place_of
 from gateway.ui.routes import contractor_pages
+from services.chassis.messages import is_practice
 
 router = contractor_pages()
 HAZARDS = ("ice", "undermining", "traffic", "electricity", "landslide", "other")
@@ -36,7 +38,7 @@ async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
         hazards=HAZARDS,
         roles=ROLES,
         reporter=known,
-        has_duty_centre=has_duty_centre(gateway_of(request), caller.default_utility),
+        has_duty_centre=has_duty_centre(gateway_of(request), known.caller.utility),
     )
 
 
@@ -49,7 +51,7 @@ async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
     if form.text("from_device"):
         values["reporter"] = await _fill_from_session(request, caller, values["reporter"])
     body = validate(EmergencyBody, values)
-    utility = await duty_centre_of(request, caller)
+    utility = await duty_centre_of(request, caller, body.utility)
     ensure_duty_centre(gateway_of(request), utility)
     facts = {**body.facts(), "utility": utility, "language": caller.language}
     key = with_idempotency_key(caller, form).key
@@ -62,7 +64,11 @@ async def show_receipt(
     request: Request, caller: AnyOrigin, reference: str, secret: str, vist: str = ""
 ) -> Response:
     """Show a report's status. Polling returns 204 if `vist` matches the current status."""
-    found = await gateway_of(request).part(EmergencyLane).receipt(reference, secret)
+    lane = gateway_of(request).part(EmergencyLane)
+    found = await lane.receipt(reference, secret)
+    report = lane.spool.report(reference)
+    if report and not is_practice(report.utility):
+        caller = replace(caller, default_utility=report.utility)
     shown: dict[str, Any] = {"receipt": found, "address": f"/akutt/{reference}/{secret}"}
     if request.headers.get("hx-request"):
         if vist == found.news:
@@ -105,6 +111,7 @@ async def _fill_from_session(
 def _values(form: PostedForm) -> dict[str, Any]:
     waited = form.text("waited")
     return {
+        "utility": form.text("utility") or None,
         "waited": waited if waited.isdecimal() else 0,
         "place": place_of(form.text("place.address"), form.text("place.position")),
         "description": form.text("description"),

@@ -17,7 +17,7 @@ from gateway.features.quick_form.answers import outdated_answers, read_answers
 from gateway.features.quick_form.files import upload_all
 from gateway.features.quick_form.form_page import FormState, form_page
 from gateway.features.quick_form.layout import missing_scans, page_fields, presets
-from gateway.platform.refusals import QuestionsChanged, SignInNeeded
+from gateway.platform.refusals import QuestionsChanged
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import type_of
 from gateway.ui.forms import FAILURES, PostedForm, problem_for, read_form, with_idempotency_key
@@ -92,13 +92,7 @@ async def send_quick_draft(request: Request, caller: Contractor, case_id: str) -
 
 
 async def _read(request: Request, caller: Caller) -> tuple[Caller, PostedForm]:
-    """Read the form. Raises SignInNeeded if it was filled in by another user or for another firm.
-
-    A page that is still open may send a waiting form after another login in a different tab.
-    """
     form = await read_form(request)
-    if form.text("whose") not in ("", f"{caller.actor.user_id}.{caller.actor.firm_id}"):
-        raise SignInNeeded
     return with_idempotency_key(caller, form), form
 
 

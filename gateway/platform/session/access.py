@@ -19,10 +19,17 @@ from fastapi.routing import APIRoute
 
 from gateway.platform.limits.body_allowance import limit_anonymous
 from gateway.platform.modules import is_served
-from gateway.platform.refusals import BodyNotJson, ModuleOff, PageNotFound, TooManyFields
+from gateway.platform.refusals import (
+    ActingChanged,
+    BodyNotJson,
+    ModuleOff,
+    PageNotFound,
+    SignInNeeded,
+    TooManyFields,
+)
 from gateway.platform.session.admit import admit
 from gateway.platform.session.caller import Caller
-from gateway.platform.session.csrf import SAFE_METHODS
+from gateway.platform.session.csrf import HEADER, SAFE_METHODS, form_field
 from gateway.platform.session.recognise import recognise
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
@@ -65,7 +72,8 @@ class Access:
     async def __call__(self, request: Request) -> Caller:
         """Return the authorised caller.
 
-        Raises PageNotFound, SignInNeeded, CsrfFailed, RoleMissing, ModuleOff, Overloaded.
+        Raises PageNotFound, SignInNeeded, CsrfFailed, ActingChanged, RoleMissing, ModuleOff,
+        Overloaded.
         """
         known = cast("tuple[Access, Caller] | None", request.scope.get("caller"))
         if known is not None and known[0] == self:
@@ -75,6 +83,8 @@ class Access:
         if self.look and known is None:
             await admit(request)
         caller = await self._recognise(request)
+        if self.roles or self.audience in get_args(Portal):
+            await _ensure_form_is_callers(request, caller)
         if self.roles and not caller.actor.has(*self.roles):
             raise RoleMissing(needs=sorted(self.roles))
         request.scope["caller"] = (self, caller)
@@ -112,6 +122,14 @@ class Access:
         needed = self.utility_scope if request.scope["portal"] == "operator" else self.firm_scope
         if needed not in held:
             raise ScopeMissing(needs=needed)
+
+
+async def _ensure_form_is_callers(request: Request, caller: Caller) -> None:
+    """Refuse a form whose page was loaded before another login, or for another firm or utility."""
+    is_form = caller.by_cookie and HEADER not in request.headers  # so its body has been read
+    whose = await form_field(request, "whose") if is_form else ""
+    if whose not in ("", caller.whose):
+        raise ActingChanged if whose.startswith(f"{caller.actor.user_id}.") else SignInNeeded
 
 
 def access_to(request: type[ServiceRequest[Any]], *portals: Portal) -> Any:

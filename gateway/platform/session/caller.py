@@ -52,6 +52,15 @@ class Caller:
         return self.actor.utility or self.default_utility
 
     @property
+    def whose(self) -> str:
+        """The user, firm and utility that a page is for, and that own what a device stores.
+
+        The host's own utility is left out, as it is in what devices have stored.
+        """
+        elsewhere = [] if self.utility == self.default_utility else [self.utility]
+        return ".".join([self.actor.user_id, self.actor.firm_id, *elsewhere])
+
+    @property
     def idle_seconds(self) -> int:
         """The seconds until the session's idle timeout; 0 without a session."""
         if self.session is None:

@@ -35,13 +35,14 @@ def ensure_own_origin(request: Request, own: str) -> None:
 
 async def ensure_csrf(request: Request, session_secret: str) -> None:
     """Raise CsrfFailed unless the header or form field holds the session's CSRF token."""
-    given = request.headers.get(HEADER) or await _from_form(request)
+    given = request.headers.get(HEADER) or await form_field(request, FIELD)
     if not hmac.compare_digest(given.encode(), csrf_token(session_secret).encode()):
         raise CsrfFailed
 
 
-async def _from_form(request: Request) -> str:
+async def form_field(request: Request, name: str) -> str:
+    """Return a text field of the posted form; empty if the request has no form."""
     if not request.headers.get("content-type", "").startswith(_FORMS):
         return ""
-    value = (await request.form()).get(FIELD)
+    value = (await request.form()).get(name)
     return value if isinstance(value, str) else ""

@@ -15,7 +15,7 @@ from services.identity.contract.operations.api_keys import CheckApiKey
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.operations.trail import RecordExport
 from services.identity.contract.types.api_keys import KeyScope
-from services.identity.contract.types.login import CheckedSession
+from services.identity.contract.types.login import ActingChoice, CheckedSession
 from tests.support import seeded
 from tests.unit.gateway.page_replies import page_replies
 
@@ -39,6 +39,7 @@ class Bus:
         self._answers: dict[type, Any] = {CheckSession: self._check, CheckApiKey: self._check_key}
         self._answers |= page_replies(self._reply)
         self.answer(RecordExport, Nothing())
+        self.choices: list[ActingChoice] = []
         self._sessions: dict[str, tuple[Portal, Actor]] = {}
         self._keys: dict[str, tuple[Actor, frozenset[KeyScope]]] = {}
         self._listeners: list[Callable[[Envelope], None]] = []
@@ -133,6 +134,7 @@ class Bus:
             portal=request.portal,
             idle_until=now + timedelta(minutes=15),
             ends_at=now + timedelta(hours=8),
+            choices=self.choices,
         )
 
     def _check_key(self, request: CheckApiKey) -> Any:

@@ -109,6 +109,7 @@ refusal:
   SignInNeeded: You need to log in.
   CsrfFailed: We could not confirm that the request came from the portal.
   SignatureInvalid: The signature is invalid or has expired.
+  ActingChanged: The form is for another firm or utility than the one you are now acting for.
   PartIncomplete: This part of the file is the wrong size.
   RangeNotSatisfiable: The requested range is outside the file.
   TooManyRequests: Too many requests. Wait a moment and try again.
@@ -151,6 +152,7 @@ refusal_detail:
   FileTypeNotAllowed: "Allowed file types: {allowed}. Save other documents as PDF first."
   DocumentNotReady: Upload the file again.
   NotAccepted: It must be checked and accepted first.
+  ActingChanged: Nothing was saved. Switch back, and send it again.
   CsrfFailed: Reload the page and try again.
   AnswerLate: It may still have gone through. It is safe to try again.
   UnknownUtility: Choose a utility from the list.

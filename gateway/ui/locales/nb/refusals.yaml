@@ -109,6 +109,7 @@ refusal:
   SignInNeeded: Du må logge inn.
   CsrfFailed: Vi kunne ikke bekrefte at forespørselen kom fra portalen.
   SignatureInvalid: Signaturen er feil eller utløpt.
+  ActingChanged: Skjemaet gjelder et annet foretak eller vannverk enn det du nå handler for.
   PartIncomplete: Delen av filen har feil størrelse.
   RangeNotSatisfiable: Filen har ikke det området du ba om.
   TooManyRequests: For mange forespørsler. Vent litt og prøv igjen.
@@ -151,6 +152,7 @@ refusal_detail:
   FileTypeNotAllowed: "Tillatte filtyper: {allowed}. Andre dokumenter lagres som PDF først."
   DocumentNotReady: Last opp filen på nytt.
   NotAccepted: Den må være kontrollert og godkjent først.
+  ActingChanged: Ingenting er lagret. Bytt tilbake, og send det på nytt.
   CsrfFailed: Last siden på nytt og prøv en gang til.
   AnswerLate: Det kan ha blitt gjort likevel. Du kan trygt prøve igjen.
   UnknownUtility: Velg et vannverk fra listen.

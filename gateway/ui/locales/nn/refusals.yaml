@@ -109,6 +109,7 @@ refusal:
   SignInNeeded: Du må logge inn.
   CsrfFailed: Vi kunne ikkje stadfeste at førespurnaden kom frå portalen.
   SignatureInvalid: Signaturen er feil eller utgått.
+  ActingChanged: Skjemaet gjeld eit anna føretak eller vassverk enn det du no handlar for.
   PartIncomplete: Delen av fila har feil storleik.
   RangeNotSatisfiable: Fila har ikkje det området du bad om.
   TooManyRequests: For mange førespurnader. Vent litt og prøv igjen.
@@ -151,6 +152,7 @@ refusal_detail:
   FileTypeNotAllowed: "Tillatne filtypar: {allowed}. Andre dokument må lagrast som PDF først."
   DocumentNotReady: Last opp fila på nytt.
   NotAccepted: Ho må vere kontrollert og godkjend først.
+  ActingChanged: Ingenting er lagra. Byt tilbake, og send det på nytt.
   CsrfFailed: Last sida på nytt og prøv ein gong til.
   AnswerLate: Det kan ha vorte gjort likevel. Du kan trygt prøve igjen.
   UnknownUtility: Vel eit vassverk frå lista.

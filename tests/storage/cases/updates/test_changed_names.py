@@ -242,7 +242,8 @@ def test_chained_mergers_give_the_same_result_in_either_order(driver: Driver) ->
 
 def test_cases_of_a_caseworker_who_left_return_to_the_queue(driver: Driver) -> None:
     cases = [driver.assigned() for _ in range(6)]
-    driver.later(minutes=11)  # the final passes of others come first, and must not pause the task
+    driver.consume(person("ny", "Ny Saker", 1))
+    driver.later(minutes=11)  # that final pass comes first, and must not pause the task
     driver.consume(person("signe", "Signe Saker", 2, active=False))
     while driver.run_task("update_cases"):
         pass

@@ -10,6 +10,7 @@ from httpx import AsyncClient, Response
 
 from gateway.platform.addresses.models import AddressAnswer
 from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session.csrf import csrf_token
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_type
 from services.cases.contract.operations.catalogue import GetCaseType
@@ -62,8 +63,9 @@ def draft(bus: Bus) -> CaseView:
     return case
 
 
-async def _post(client: AsyncClient, **changes: Any) -> Response:
-    return await client.post(PATH, data=FORM | changes, headers=by_cookie("kari"))
+async def _post(client: AsyncClient, session: str = "kari", **changes: Any) -> Response:
+    form = FORM | {"csrf": csrf_token(session)} | changes
+    return await client.post(PATH, data=form, headers=by_cookie(session, csrf=False))
 
 
 async def test_the_page_asks_scans_and_summarises_what_the_type_declares(
@@ -122,9 +124,10 @@ async def test_the_wizard_gets_what_was_typed(client: AsyncClient, bus: Bus) -> 
 async def test_a_retry_has_the_same_key_and_does_not_overwrite_the_draft(
     client: AsyncClient, bus: Bus, draft: CaseView
 ) -> None:
-    await _post(client, csrf="first")
+    await _post(client)
     bus.answer(GetCase, draft.model_copy(update={"version": 3, "values": {"valve_number": "V-1"}}))
-    await _post(client, csrf="after a new login")
+    bus.open_session("after-a-new-login", KARI)
+    await _post(client, "after-a-new-login")
     assert len({requested.key for requested in bus.of(CreateCase)}) == 1
     assert (len(bus.of(SaveForm)), len(bus.of(SubmitCase))) == (1, 2)
 

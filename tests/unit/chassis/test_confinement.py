@@ -141,7 +141,7 @@ def test_every_attempt_succeeds_without_confinement(folder):
         (["seccomp"], FILE_ATTRIBUTES | PROCESSES),
         (["seccomp", "Landlock"], set(intruder.ATTEMPTS) - OPENING - SOCKETS),
     ],
-    ids=str,
+    ids=["Landlock", "seccomp", "both"],
 )
 def test_what_remains_on_a_kernel_that_lacks_a_feature(missing, remains, folder):
     """The expected values are the table in `docs/deployment.md`."""

@@ -94,7 +94,7 @@ DEFICIENCY: tuple[Transition, ...] = (
         "supplemented",
         "firm",
         "SupplementSent",
-        guards=("may_answer", "firm_approved", "supplements_open"),
+        guards=("may_answer", "supplements_open"),  # also if suspended: the deadline runs
         outcome="complete",
         clock="resume",
     ),
@@ -104,7 +104,7 @@ DEFICIENCY: tuple[Transition, ...] = (
         None,
         "firm",
         "SupplementSent",
-        guards=("may_answer", "firm_approved", "supplements_open"),
+        guards=("may_answer", "supplements_open"),
         outcome="partial",
     ),
     supplement_unrequested("information_requested", *HANDLED),

@@ -83,15 +83,16 @@ def test_open_cases_get_the_firms_new_name(driver: Driver) -> None:
     assert driver.look(case).firm.name == "Muffe Nord AS"
 
 
-def test_suspended_firm_cannot_answer_until_it_is_reinstated(driver: Driver) -> None:
+def test_suspended_firm_can_answer_a_letter_but_add_nothing_else(driver: Driver) -> None:
     case = driver.asked()
     driver.consume(FirmSuspended(**WHO, revision=6, reason="Ubetalte gebyr"))
     look = driver.look(case)
-    assert reasons(look)["supplement"] == "firm_not_approved"
-    assert look.status == "information_requested", "it reads on"
+    assert reasons(look)["supplement"] is None
     [item] = look.deficiencies[0].items
     words = Answer(item_id=item.item_id, text="Kommer")
-    answer = SupplementCase(case_id=case.case_id, answers=[words])
-    assert driver.refused(answer, FIRM).code == "FirmNotApproved"
+    answered = driver.request(SupplementCase(case_id=case.case_id, answers=[words]), FIRM)
+    assert answered.status == "supplemented"
+    more = SupplementCase(case_id=case.case_id, text="Og dette")
+    assert driver.refused(more, FIRM).code == "FirmNotApproved"
     driver.consume(SuspensionLifted(**WHO, revision=7))
     assert reasons(driver.look(case))["supplement"] is None

@@ -123,7 +123,8 @@ BLOCKED_BY = {
         "may_write firm_approved profession_allowed qualified utility_open type_open type_current"
         " new_cases_open form_complete"
     ),
-    "firm: information_requested supplement complete": "may_answer firm_approved supplements_open",
+    "firm: information_requested supplement complete": "may_answer supplements_open",
+    "firm: in_progress supplement free": "may_answer firm_approved supplements_open",
     "firm: approved order_work": "may_answer firm_approved work_follows orders_open",
     "firm: closed order_work": "water_left_off",
     "firm: approved report_start": "may_build work_not_started orders_placed",

@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {utility} has suspended {firm} (organisation number {orgnr}) from submitting cases. You can still log in and view your cases.
+    {utility} has suspended {firm} (organisation number {orgnr}) from submitting cases. You can still log in, view your cases and answer deficiency letters.
 
     Reason: {reason}
 

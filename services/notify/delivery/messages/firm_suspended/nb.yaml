@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    {utility} har sperret {firm} (organisasjonsnummer {orgnr}) for innsending. Dere kan fortsatt logge inn og lese sakene deres.
+    {utility} har sperret {firm} (organisasjonsnummer {orgnr}) for innsending. Dere kan fortsatt logge inn, lese sakene deres og svare på mangelbrev.
 
     Begrunnelse: {reason}
 

@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    {utility} har sperra {firm} (organisasjonsnummer {orgnr}) for innsending. De kan framleis logge inn og lese sakene dykkar.
+    {utility} har sperra {firm} (organisasjonsnummer {orgnr}) for innsending. De kan framleis logge inn, lese sakene dykkar og svare på mangelbrev.
 
     Grunngiving: {reason}
 

@@ -41,14 +41,21 @@ LONGEST_ADDRESS = 200
 
 
 async def page(
-    request: Request, caller: Caller, template: str, *, status: int | None = None, **values: Any
+    request: Request,
+    caller: Caller,
+    template: str,
+    *,
+    status: int | None = None,
+    for_utility: str = "",
+    **values: Any,
 ) -> HTMLResponse:
     """Render a full page with header, banners and footer.
 
-    If a form was rejected, its problem is shown and determines the HTTP status.
+    If a form was rejected, its problem is shown and determines the HTTP status. `for_utility`
+    replaces the caller's utility in the header, the banners and the duty number.
     """
     site, on_call = await asyncio.gather(
-        gateway_of(request).part(SiteContextCache).get(caller.utility),
+        gateway_of(request).part(SiteContextCache).get(for_utility or caller.utility),
         on_call_now(caller, modules_off(request, caller)),
     )
     whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}

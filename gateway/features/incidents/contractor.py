@@ -11,7 +11,7 @@ from gateway.emergency import receipt
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.report import EmergencyBody
 from gateway.features.incidents.availability import ensure_duty_centre, has_duty_centre
-from gateway.features.incidents.duty_centre import duty_centre_of
+from gateway.features.incidents.duty_centre import duty_centre_of, utilities_to_report_to
 from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.features.incidents.reporter import find_reporter
 from gateway.platform.session import AnyOrigin, Caller
@@ -30,15 +30,21 @@ ROLES = ("subscriber", "rorlegger", "entreprenor", "police_fire", "employee", "o
 @router.get("/akutt")
 async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
     """Show the duty number and the emergency report form."""
-    known = await find_reporter(request, caller)
+    known, gateway = await find_reporter(request, caller), gateway_of(request)
+    wanted = (await read_form(request)).text("utility") or request.query_params.get("verk", "")
+    utility, *others = utilities_to_report_to(gateway, known.caller, wanted)
     return await page(
         request,
         known.caller,
         "contractor/emergency.html",
+        for_utility=utility,
+        modules_off=gateway.portals.modules_off(utility),
+        utility=utility,
+        other_utilities=others,
         hazards=HAZARDS,
         roles=ROLES,
         reporter=known,
-        has_duty_centre=has_duty_centre(gateway_of(request), known.caller.utility),
+        has_duty_centre=has_duty_centre(gateway, utility),
     )
 
 

@@ -28,11 +28,13 @@ def _sessions(bus):
     for name, actor in PLACES.items():
         bus.open_session(name, actor)
     bus.choices = CHOICES
-    bus.answer(ListUtilities, Utilities(items=[utility("fjordby"), utility("vestvik")]))
+    bus.open_session("without_own_host", KARI.model_copy(update={"utility": "sorvik"}))
+    vestvik = utility("vestvik").model_copy(update={"contractor_url": "http://vest.localhost"})
+    bus.answer(ListUtilities, Utilities(items=[utility("fjordby"), vestvik, utility("sorvik")]))
 
 
-async def hidden_fields(client, session):
-    page = await client.get("/akutt", headers=by_cookie(session))
+async def hidden_fields(client, session, path="/akutt"):
+    page = await client.get(path, headers=by_cookie(session))
     return dict(re.findall(r'type="hidden" name="(whose|utility)" value="(.*?)"', page.text))
 
 
@@ -46,15 +48,27 @@ async def test_a_form_is_refused_after_a_switch(client, bus, loaded, sent):
     assert loaded == sent or (answer.status_code, answer.text.count(way_back)) == (409, 2)
 
 
-@pytest.mark.parametrize("loaded", PLACES)
-@pytest.mark.parametrize("sent", PLACES)
-async def test_an_emergency_goes_to_the_utility_that_its_page_showed(
-    client, settings, loaded, sent
+@pytest.mark.parametrize(
+    ("loaded", "query", "utilities"),
+    [
+        ("home", "", ["fjordby"]),
+        ("home", "?verk=vestvik", ["fjordby"]),
+        ("other_utility", "", ["fjordby", "vestvik"]),
+        ("other_utility", "?verk=vestvik", ["vestvik", "fjordby"]),
+        ("without_own_host", "", ["sorvik", "fjordby"]),
+    ],
+)
+async def test_an_emergency_goes_to_the_utility_that_its_page_names(
+    client, settings, loaded, query, utilities
 ):
-    form = await hidden_fields(client, loaded)
+    rings, *offered = utilities
+    page = (await client.get(f"/akutt{query}", headers=by_cookie(loaded))).text
+    assert f"Eller meld fra til {rings} her" in page
+    assert re.findall(r'href="/akutt\?verk=(\w+)">Meld', page) == offered
+    form = await hidden_fields(client, loaded, f"/akutt{query}")
     form |= {"place.address": "Kaien 2", "description": "Lekkasje", "severity": "1"}
-    await client.post("/akutt", data=form, headers=by_cookie(sent))
-    assert spooled_report(settings).utility == PLACES[loaded].utility
+    await client.post("/akutt", data=form, headers=by_cookie("other_firm"))
+    assert spooled_report(settings).utility == rings
 
 
 async def test_a_missing_page_offers_to_look_under_another_utility(client):

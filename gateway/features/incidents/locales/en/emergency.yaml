@@ -6,7 +6,9 @@ emergency:
   title: Report an emergency
   first_ring: Call first. The duty centre is open 24 hours a day.
   life: If lives are in danger, call 110 (fire), 112 (police) or 113 (ambulance).
-  write: Or report it here
+  write: Or report it to {utility} here
+  is_for: This page is for {utility}.
+  report_to_other: Report to {utility} instead
   what: What is happening?
   where: Where is it?
   where_help: Enter an address or describe the location.

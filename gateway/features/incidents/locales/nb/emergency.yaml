@@ -6,7 +6,9 @@ emergency:
   title: Meld en akutt hendelse
   first_ring: Ring først. Vaktsentralen svarer hele døgnet.
   life: 'Er liv i fare, ring nødetatene: 110 brann, 112 politi, 113 ambulanse.'
-  write: Eller meld fra her
+  write: Eller meld fra til {utility} her
+  is_for: Denne siden gjelder {utility}.
+  report_to_other: Meld fra til {utility} i stedet
   what: Hva skjer?
   where: Hvor er det?
   where_help: Adresse, eller beskriv stedet.

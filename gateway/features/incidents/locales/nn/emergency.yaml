@@ -6,7 +6,9 @@ emergency:
   title: Meld ei akutt hending
   first_ring: Ring først. Vaktsentralen svarar heile døgnet.
   life: 'Er liv i fare, ring naudetatane: 110 brann, 112 politi, 113 ambulanse.'
-  write: Eller meld frå her
+  write: Eller meld frå til {utility} her
+  is_for: Denne sida gjeld {utility}.
+  report_to_other: Meld frå til {utility} i staden
   what: Kva skjer?
   where: Kvar er det?
   where_help: Adresse, eller skildre staden.

@@ -43,6 +43,7 @@ from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.firms.rules import ensure_firm_name, is_registered
 from services.identity.firms.store import firm_search
 from services.identity.model.firms import Firm, FirmAtUtility
+from services.identity.people import firm_events
 from services.identity.people.account import Account
 from services.identity.store import enhetsregisteret, firms, people, sends
 
@@ -118,26 +119,8 @@ class FirmRecord:
         return record
 
     def emit(self, event: type[E], **facts: Any) -> None:
-        """Increment the firm's revision and publish `event` with the firm's current details.
-
-        The caller holds the firm's lock.
-        """
-        firm, known = self.firm, self.known
-        firm.revision += 1
-        fields = {
-            "firm_id": firm.firm_id,
-            "orgnr": firm.orgnr,
-            "name": known.name,
-            "revision": firm.revision,
-            "status": known.status,
-            "municipality": known.municipality,
-            "professions": known.professions,
-            "emails": self.emails,
-            "language": known.language,
-            "reason": known.reason,
-            **facts,
-        }
-        self.work.emit(event(**fields), utility=known.utility)
+        """Publish `event` with the firm's current details. The caller holds the firm's lock."""
+        firm_events.emit(self.work, self.firm, self.known, event, **facts)
 
     def decide(
         self, status: FirmStatus, *, instead_of: FirmStatus, reason: str = "", edition: str = ""
@@ -245,10 +228,7 @@ class FirmRecord:
     @property
     def emails(self) -> FirmEmails:
         """The firm's email addresses by purpose."""
-        known = self.known
-        return FirmEmails(
-            post=known.email_post, invoice=known.email_invoice, contact=known.email_contact
-        )
+        return firm_events.emails_of(self.known)
 
     @property
     def administrators(self) -> list[str]:

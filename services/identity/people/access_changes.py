@@ -17,7 +17,7 @@ from services.identity.contract.events.standing import (
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.account import Account
-from services.identity.people.rights import rights_of
+from services.identity.people.rights import release_address, rights_of
 from services.identity.people.rules.acting import Acting
 from services.identity.store import people, staff, users, utilities
 from services.identity.store.staff import StaffMember
@@ -68,6 +68,7 @@ class MembershipEditor(Generic[P]):
         if not by_utility:
             self._ensure_administered(list(row.roles))
         self._revoke_access()
+        self._release_address()
         self.publish("locked")
 
     def unlock(self) -> None:
@@ -90,7 +91,6 @@ class MembershipEditor(Generic[P]):
         Raises LastAdministrator, LockedByUtility, and InvalidRequest for a successor without the
         right to take over.
         """
-        self._ensure_lock_is_own()
         self.delete()
         self._revoke_access()
         if successor_id:
@@ -100,11 +100,13 @@ class MembershipEditor(Generic[P]):
     def delete(self) -> None:
         """Delete the membership without notifications. The caller must end the access.
 
-        Raises LastAdministrator.
+        Raises LastAdministrator, LockedByUtility.
         """
+        self._ensure_lock_is_own()
         before = list(self.row.roles) if self.row.locked_at is None else []
         self.work.session.delete(self.row)
         self._ensure_administered(before)
+        self._release_address()
 
     def publish(self, what: StandingChange, successor_id: str = "") -> None:
         """Notify the person of the change and publish their updated memberships."""
@@ -124,7 +126,7 @@ class MembershipEditor(Generic[P]):
         return Acting(self.row.utility, self.firm.firm_id if self.firm else "")
 
     def _ensure_lock_is_own(self) -> None:
-        """Refuse a firm the utility's lock. A removal would lift it too, by a new invitation."""
+        """Refuse a firm the utility's lock. A removal or erasure would lift it too."""
         is_utilitys = isinstance(self.row, Membership) and self.row.locked_by_utility
         if is_utilitys and self.work.actor.audience == "contractor":
             raise LockedByUtility
@@ -155,6 +157,10 @@ class MembershipEditor(Generic[P]):
         )
         if not left:
             raise LastAdministrator
+
+    def _release_address(self) -> None:
+        if self.firm:
+            release_address(self.work, self.person, self.firm)
 
     def _revoke_access(self) -> None:
         Account(self.work, self.person).end_access("locked", membership=self._acting)

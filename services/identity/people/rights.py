@@ -5,9 +5,12 @@ from __future__ import annotations
 from sqlalchemy.orm import Session
 
 from services.chassis.db.work import Work
+from services.identity.contract.events.firms import FirmAddressReplaced, FirmChanged
 from services.identity.contract.events.invitations import InvitationWithdrawn
 from services.identity.contract.roles import FIRM_MANAGERS
+from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Person
+from services.identity.people import firm_events
 from services.identity.people.rules.acting import Acting
 from services.identity.store import firms, invitations, people, staff
 
@@ -46,3 +49,30 @@ def release(work: Work, person_id: str) -> None:
     for asked in staff.list_phone_releases_by(session, person_id):
         if not manages(asked.utility, None):
             session.delete(asked)
+
+
+def release_address(work: Work, person: Person, known: FirmAtUtility) -> None:
+    """Replace a former user's own address, where the firm has given it, with an administrator's.
+
+    Every administrator is notified. Without one, the address stays.
+    """
+    own, session = person.email.lower(), work.session
+    columns = ("email_post", "email_invoice", "email_contact")
+    theirs = [each for each in columns if (getattr(known, each) or "").lower() == own]
+    members = people.members(session, known.firm_id, known.utility) if theirs else []
+    heirs = [each.email for each, roles in members if "firm_admin" in roles]
+    if not heirs:
+        return
+    firm, known = firms.get(session, known.firm_id, known.utility, lock=True)
+    for column in theirs:
+        setattr(known, column, heirs[0])
+    firm_events.emit(work, firm, known, FirmChanged)
+    for email in heirs:
+        replaced = FirmAddressReplaced(
+            firm_id=known.firm_id,
+            firm_name=known.name,
+            email=email,
+            new_email=heirs[0],
+            language=known.language,
+        )
+        work.emit(replaced, utility=known.utility)

@@ -14,7 +14,6 @@ from services.notify.delivery.enqueue import send
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.directory.model import Contact
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.texts import page_values
 
@@ -43,12 +42,12 @@ class Officer:
         return cls(person.name, phone, person.person_id)
 
 
-def ask_to_take_over(work: Work, incident: Incident, colleague: Contact, by: str) -> None:
+def ask_to_take_over(work: Work, incident: Incident, phone: str, by: str) -> None:
     """Ask a colleague by call and SMS, at any hour, to take over. They accept by answering `1`."""
     report = EmergencyReport.model_validate(incident.report)
     content = page_values(report, links.incident(incident.reference))
     named = {name: content[name] for name in ("severity", "place", "description", "link")}
-    text = _text(work, incident, "incident_handed_on", colleague.mobile or "", {**named, "by": by})
+    text = _text(work, incident, "incident_handed_on", phone, {**named, "by": by})
     call = replace(text, channel="call", message="incident_page", values={**content, "by": by})
     send(work, [call, text])
 

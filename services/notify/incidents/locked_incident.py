@@ -117,7 +117,7 @@ class LockedIncident:
         row = self.row
         row.acknowledged_by, row.acknowledged_by_id = officer.name, officer.person_id
         row.acknowledged_phone = officer.phone
-        row.asked_phone = None
+        row.asked_phone = row.escalate_at = None
 
     def note(
         self,

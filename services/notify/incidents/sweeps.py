@@ -7,7 +7,7 @@ from datetime import timedelta
 from services.chassis.db.work import Work
 from services.notify.contract.references import is_test
 from services.notify.directory.store import uses
-from services.notify.incidents import drills
+from services.notify.incidents import drills, handover
 from services.notify.incidents.pager import page
 from services.notify.incidents.store import incidents
 from services.notify.settings import weekly_tests
@@ -22,9 +22,12 @@ def escalate_incidents(work: Work) -> int:
     One call per phone covers all due incidents. Returns the number of incidents paged.
     """
     due = incidents.due(work.session, work.now)
-    tests = [incident for incident in due if is_test(incident.reference)]
-    real = [incident for incident in due if incident not in tests]
-    return page(work, real) + drills.page_leaders(work, tests)
+    released = [incident for incident in due if incident.state != incidents.OPEN]
+    for incident in released:
+        handover.ask_next(work, incident)
+    tests = [each for each in due if is_test(each.reference) and each not in released]
+    real = [incident for incident in due if incident not in (*tests, *released)]
+    return page(work, real) + drills.page_leaders(work, tests) + len(released)
 
 
 def send_test_alarm(work: Work) -> int:

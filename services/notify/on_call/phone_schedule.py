@@ -32,6 +32,8 @@ def publish(work: Work, utility: str) -> None:
     rotations = roster.list_rotations(work.session, utility, work.now.date())
     people = {person for each in rotations for person in each.people}
     people |= {each.person_id for each in roster.list_overrides(work.session, utility, work.now)}
+    owners = (contacts.staff_by_mobile(work.session, utility, phone) for phone in phones)
+    people |= {each.person_id for each in owners if each}
     changed = OnCallChanged(
         utility_id=utility, revision=revision, phones=phones, shifts=shifts, people=sorted(people)
     )

@@ -29,7 +29,7 @@ from services.documents.contract import events as documents
 from services.identity.contract.events import api_keys, firms, invitations, qualifications, secrets
 from services.notify.contract.operations import closing, issues, swaps, taking
 from services.notify.contract.operations.news_readers import AskForNews
-from services.notify.contract.operations.on_call import AskTestCall
+from services.notify.contract.operations.on_call import AskTestCall, SetOnCall
 from services.notify.contract.operations.preferences import SetPreferences
 from services.notify.contract.operations.roster import MakeOverride, SetRotation
 from services.notify.contract.operations.seminars import PublishSeminar, ThankForSeminar
@@ -104,6 +104,8 @@ class Office:
         turns = {"begins_on": clock.today() - timedelta(days=1), "hand_over": "08:00", "days": 7}
         for line, holder in (("first", clerk), ("second", colleague), ("leader", colleague)):
             ask(SetRotation(line=line, people=[holder.user_id], **turns), holder)
+        fallback = {"phones": [self._mobile_of(clerk), self._mobile_of(colleague)]}
+        ask(SetOnCall(utility=self.utility, on_call=fallback), colleague)
         self.swaps = [
             ask(swaps.AskSwap(person_id=colleague.user_id, **self._shift("first", hour)), clerk)
             for hour in (2, 4)
@@ -195,6 +197,8 @@ class Office:
         ask, clerk, colleague = self._ask, self.clerk, self.colleague
         earlier = "UPDATE delivery SET state = 'delivered'"
         self.portal.sql("notify", f"{earlier} WHERE channel = 'call'")  # a phone has a rate limit
+        # A test alarm is skipped while a released incident escalates.
+        self.portal.sql("notify", "UPDATE incident SET escalate_at = NULL")
         with self._work() as work:
             flood = [self._incident(f"flood {x}", source_count=9).report for x in (1, 2)]
             rows = [pager.new_incident(work, each) for each in flood]

@@ -17,15 +17,23 @@ from services.chassis import clock
 from services.chassis.seal import unseal
 from services.identity.contract.operations import staff, users
 from services.identity.contract.operations.api_keys import CreateApiKey, ListApiKeys
-from services.identity.contract.operations.firm_profile import ProveAddress, UpdateFirm
+from services.identity.contract.operations.firm_profile import (
+    GetFirmProfile,
+    ProveAddress,
+    UpdateFirm,
+)
 from services.identity.contract.operations.firms import ImportFirm, MergeFirm
 from services.identity.contract.operations.invitations import InviteStaff, InviteUser
 from services.identity.contract.operations.people import ImportPerson
+from services.identity.contract.operations.privacy import EraseMe
+from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.seminars import CallOffSeminar, PublishSeminar
 from services.notify.contract.operations.sign_ups import ListSignUps, SignUpForSeminar
+from services.notify.contract.operations.taking import AcknowledgeIncident, TakeOverIncident
 from services.notify.settings import seal_settings
 from tests.storage.lives.losses import LOSSES, THERE
 from tests.storage.lives.town import ORGNRS, UTILITY
+from tests.storage.notify.incidents.test_incidents import report
 from tests.storage.notify.seminars.builders import plan
 
 WORKER, CLERK = "fitter@liv.example", "approver@liv.example"
@@ -197,3 +205,47 @@ def test_a_firm_cannot_lift_the_utilitys_lock(life, locks):
     town.call("staff", users.UnlockUser(**worker))
     town.call("a", users.LockUser(**worker))
     assert town.call("a", users.UnlockUser(**worker)).state == "active"
+
+
+@pytest.mark.parametrize("loss", LOSSES)
+def test_the_firms_address_does_not_follow_a_leaver(held, loss):
+    town = held.town
+    town.call("fitter", UpdateFirm(emails={"post": WORKER}))
+    town.call(None, address_link(town))
+    loss(town, town.people["fitter"], town.people["approver"])
+    is_still_user = loss.__name__ in ("roles", "deactivated")
+    address = town.call("a", GetFirmProfile()).emails.post
+    assert address == (WORKER if is_still_user else "a@liv.example")
+    assert is_still_user or "byttet ut" in " ".join(town.mail_to("a@liv.example"))
+
+
+@pytest.mark.parametrize("loss", LOSSES)
+def test_an_officers_incident_escalates_and_their_fallback_phone_is_dropped(life, loss):
+    town, own, others = life.town, "+4790000071", ["+4790000072", "+4790000073"]
+    hire(town, CLERK, staff_roles=[*CLERKS_ROLES, "duty_officer"])
+    town.portal.sql("identity", f"UPDATE person SET mobile = '{own}' WHERE email = '{CLERK}'")  # noqa: S608 - ours
+    hire(town, CLERK, staff_roles=["caseworker", "duty_officer"])
+    hire(town, "staff@liv.example", staff_roles=[*CLERKS_ROLES, "duty_officer"])
+    town.refresh("approver")
+    town.refresh("staff")
+    town.call(None, SetOnCall(utility=UTILITY, on_call={"phones": [own, *others]}))
+    town.call(None, report(reference="A-222222", utility=UTILITY))
+    town.call("approver", AcknowledgeIncident(reference="A-222222"))
+    town.portal.sql("notify", "DELETE FROM delivery")
+
+    loss(town, town.people["fitter"], town.people["approver"])
+    life.others.wait(1 / 24 / 10, "escalate_incidents")
+    asked = "SELECT recipient FROM delivery WHERE message = 'incident_handed_on' ORDER BY id"
+    assert [phone for (phone,) in town.portal.sql("notify", asked)] == others
+    assert "Ingen har hendelsen" in town.get("staff", "/hendelser/A-222222").text
+
+    town.call("staff", TakeOverIncident(reference="A-222222"))
+    life.others.wait(1 / 24, "escalate_incidents")
+    assert len(town.portal.sql("notify", asked)) == len(others)
+
+
+def test_erasure_does_not_lift_the_utilitys_lock(life):
+    at_second_utility(life.town, WORKER, "a@liv.example")
+    lock = "UPDATE membership SET locked_at = now(), locked_by_utility = true WHERE utility = '{}'"
+    life.town.portal.sql("identity", lock.format(THERE))
+    assert life.town.refusal("fitter", EraseMe()) == "LockedByUtility"

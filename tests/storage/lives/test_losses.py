@@ -92,7 +92,7 @@ AUDIENCES = {
     # A colleague, whoever else has lost a right.
     "colleague": "incident_handed_on test_alarm_untaken test_call text_answer",
     # A colleague, because of the loss.
-    "cover": "shift_unmanned",
+    "cover": "shift_unmanned fallback_phone_removed",
     # The holder alone, since the text would be untrue for anyone else.
     "holder": """cases_given cases_taken caseworker_chosen caseworker_replaced colleague_mentioned
         digest incident_not_taken_over incident_taken_over opinion_overdue

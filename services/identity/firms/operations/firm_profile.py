@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import timedelta
 
 from services.chassis import ids
@@ -226,7 +227,7 @@ def _profile(work: Work, record: FirmRecord) -> FirmProfile:
     )
 
 
-def _roles_by_utility(work: Work, record: FirmRecord) -> dict[str, list[str]]:
+def _roles_by_utility(work: Work, record: FirmRecord) -> dict[str, Sequence[str]]:
     """Return the caller's roles in the firm at each utility where they are its user."""
     places = (each.membership for each in people.firms_of(work.session, work.actor.user_id))
     return {x.utility: x.roles for x in places if x.firm_id == record.firm.firm_id}

@@ -222,7 +222,7 @@ def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
     incident.row.asked_phone = requested.mobile
     cancel_calls(work, [incident.row.reference])  # cancel the call to any colleague asked earlier
     incident.note("ask_colleague", requested.name)
-    ask_to_take_over(work, incident.row, requested, work.actor.name)
+    ask_to_take_over(work, incident.row, requested.mobile or "", work.actor.name)
     return incident.view()
 
 

@@ -24,7 +24,7 @@ removal:
     incident: The officer on call is asked to take over.
     invitation: They are withdrawn.
     address_change: The links stop working.
-    firm_address: The person gets the firm's letters until the address is changed in the firm's details.
+    firm_address: The address is replaced with a user administrator's. You can choose another in the firm's details.
     foreign_membership: You are not a user administrator there. Ask someone who is to remove the person.
   revoke: Those that you tick stop working. Programs and displays that use them must be set up again.
   not_revoked: They work until the firm's user administrator stops them.

@@ -24,7 +24,7 @@ removal:
     incident: Den som har vakt, blir bedt om å ta over.
     invitation: De trekkes tilbake.
     address_change: Lenkene slutter å virke.
-    firm_address: Personen får brev til foretaket til adressen er byttet i opplysningene om foretaket.
+    firm_address: Adressen byttes til en brukeradministrators. Dere kan velge en annen i opplysningene om foretaket.
     foreign_membership: Du er ikke brukeradministrator der. Be en som er det om å fjerne personen.
   revoke: De du krysser av, slutter å virke. Programmer og skjermer som bruker dem, må settes opp på nytt.
   not_revoked: De virker til foretakets brukeradministrator stopper dem.

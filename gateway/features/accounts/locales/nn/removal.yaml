@@ -24,7 +24,7 @@ removal:
     incident: Den som har vakt, blir beden om å ta over.
     invitation: Dei blir trekte tilbake.
     address_change: Lenkjene sluttar å verke.
-    firm_address: Personen får brev til føretaket til adressa er bytt i opplysningane om føretaket.
+    firm_address: Adressa blir bytt til adressa til ein brukaradministrator. De kan velje ei anna i opplysningane om føretaket.
     foreign_membership: Du er ikkje brukaradministrator der. Be ein som er det om å fjerne personen.
   revoke: Dei du kryssar av, sluttar å verke. Program og skjermar som bruker dei, må setjast opp på nytt.
   not_revoked: Dei verkar til brukaradministratoren i føretaket stoppar dei.

@@ -83,6 +83,7 @@ incident:
     reopen: Reopened
   yours: You are handling this incident.
   theirs: "{name} is handling this incident."
+  released: No one is handling this incident. The officer who did no longer has access.
   nobody: No one has acknowledged this incident yet.
   now: What is happening now?
   other_steps: Other steps

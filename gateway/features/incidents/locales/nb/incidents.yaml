@@ -83,6 +83,7 @@ incident:
     reopen: Åpnet igjen
   yours: Du har hendelsen.
   theirs: '{name} har hendelsen.'
+  released: Ingen har hendelsen. Den som hadde den, har ikke lenger tilgang.
   nobody: Ingen har tatt hendelsen ennå.
   now: Hva skjer nå?
   other_steps: Andre steg

@@ -83,6 +83,7 @@ incident:
     reopen: Opna att
   yours: Du har hendinga.
   theirs: '{name} har hendinga.'
+  released: Ingen har hendinga. Den som hadde henne, har ikkje lenger tilgang.
   nobody: Ingen har teke hendinga enno.
   now: Kva skjer no?
   other_steps: Andre steg

@@ -36,6 +36,7 @@ sent_message:
   shift_given: Shift assigned by someone else
   shift_taken: Shift reassigned to someone else
   shift_unmanned: Shift needs cover
+  fallback_phone_removed: Fallback phone removed
   mail_paused: Alert that email is paused
   notice_still_waits: Reminder of a public notice awaiting release
   swap_accepted: Shift swap accepted

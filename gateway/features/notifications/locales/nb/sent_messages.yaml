@@ -36,6 +36,7 @@ sent_message:
   shift_given: Vakt fått av en annen
   shift_taken: Vakt gitt til en annen
   shift_unmanned: Vakt som må få en annen
+  fallback_phone_removed: Reservetelefon tatt ut
   mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigis
   swap_accepted: Vaktbytte godtatt

@@ -36,6 +36,7 @@ sent_message:
   shift_given: Vakt fått av ein annan
   shift_taken: Vakt gitt til ein annan
   shift_unmanned: Vakt som må få ein annan
+  fallback_phone_removed: Reservetelefon teken ut
   mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigivast
   swap_accepted: Vaktbyte godteke

@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    {firm} har byttet ut denne e-postadressen med {address} hos {utility}.
+    {firm} har byttet ut en e-postadresse med {address} hos {utility}. Det skjer også når adressen tilhørte en bruker som er sperret eller har sluttet.
 
     Er det feil, må brukeradministratoren deres rette adressen, eller dere må kontakte oss.
   action: Se opplysningene om foretaket

@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    {firm} har bytt ut denne e-postadressa med {address} hos {utility}.
+    {firm} har bytt ut ei e-postadresse med {address} hos {utility}. Det skjer også når adressa høyrde til ein brukar som er sperra eller har slutta.
 
     Er det feil, må brukaradministratoren dykkar rette adressa, eller de må kontakte oss.
   action: Sjå opplysningane om føretaket

@@ -45,6 +45,8 @@ class FieldProblem:
     field: str
     code: str
     message: str
+    question: str = ""
+    """The fingerprint with which the user can confirm this error, if it is a question."""
 
 
 @dataclass(frozen=True)
@@ -88,7 +90,10 @@ class Problem:
         if self.detail:
             document["detail"] = self.detail
         if self.errors:
-            document["errors"] = [vars(error) for error in self.errors]
+            document["errors"] = [
+                {name: value for name, value in vars(error).items() if value or name != "question"}
+                for error in self.errors
+            ]
         return document
 
 
@@ -225,7 +230,7 @@ def _field(error: FieldError, language: Language) -> FieldProblem:
         or _text_or_empty(f"field.{error.code}", language, facts)
         or texts().text("field.other", language)
     )
-    return FieldProblem(error.field, error.code, message)
+    return FieldProblem(error.field, error.code, message, error.facts.get("question", ""))
 
 
 def why_rejected(filename: str, reason: str | None, language: Language) -> str:

@@ -21,7 +21,14 @@ from gateway.platform.session import Caller
 from gateway.platform.session.csrf import FIELD
 from services.chassis.clock import OSLO
 from services.chassis.ids import new_id
-from services.chassis.messages import Command, Edit, FieldError, InvalidRequest, Refusal
+from services.chassis.messages import (
+    Command,
+    Confirmable,
+    Edit,
+    FieldError,
+    InvalidRequest,
+    Refusal,
+)
 from services.chassis.messages import Request as ServiceRequest
 from services.chassis.norway import AmbiguousNumber, parse_number
 from services.chassis.objects import StoreFailed
@@ -103,6 +110,10 @@ class PostedForm:
         """Return the content of a field's first file; empty if there is none."""
         return b"".join([await file.read() for file in self.files(name)[:1]])
 
+    def confirmed(self) -> list[str]:
+        """Return the fingerprints of the questions that the user has confirmed."""
+        return self.text("confirmed").split()
+
     def names(self) -> list[str]:
         """Return the names of all posted fields."""
         return list(dict.fromkeys(self.data.keys()))
@@ -139,11 +150,14 @@ async def submit(
     """Validate a form's values and call a service. Submitting the same form twice is idempotent.
 
     For an `Edit` request, the form's `seen` field (the version that the user edited) is passed on
-    to detect concurrent changes. Raises InvalidRequest or CallFailed.
+    to detect concurrent changes, and likewise `confirmed` for a `Confirmable` one. Raises
+    InvalidRequest or CallFailed.
     """
     form = await read_form(request)
     if issubclass(operation, Edit):
         values = {"seen": form.data.get("seen"), **values}
+    if issubclass(operation, Confirmable):
+        values = {"confirmed": form.confirmed(), **values}
     request.scope[_CARRIED_OUT] = False
     reply = await with_idempotency_key(caller, form).call(validate(operation, values))
     request.scope[_CARRIED_OUT] = issubclass(operation, Command)

@@ -139,9 +139,12 @@ def shield(desk: Window, basis: str) -> None:
     """Hide the document from firms with the form on its page, citing `basis`."""
     desk.page.select_option("[name=basis]", basis)
     desk.page.fill("[name=reason]", "Skal ikke ut.")
-    if desk.page.get_by_label("Ja, ta det fra foretaket").count():
-        desk.page.check("[name=sure]")
     desk.press("Skjerm dokumentet")
+    question = desk.page.locator("[name=confirmed]")
+    expect(question.or_(desk.page.get_by_text("Skjermet for foretakene")).first).to_be_visible()
+    if question.count():
+        question.check()
+        desk.press("Skjerm dokumentet")
     expect(desk.page.locator("main")).to_contain_text("Skjermet for foretakene")
 
 

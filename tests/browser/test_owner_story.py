@@ -69,15 +69,12 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
 
     approver = staff_window(new_client, "approver", urlsplit(duty.page.url).path)
     approver.press("Skriv pålegget")
-    approver.page.get_by_label("saken kan ikke vente").check()
+    repair_by = str(clock.today() + timedelta(weeks=4))
+    send(approver, "Gi pålegg", legal_basis="Abonnementsvilkårene", repair_by=repair_by)
+    approver.page.get_by_label("Ja, fortsett likevel").check()
     look(approver.page, "owner-order")
     with sms_to_owner("Du kan klage innen 3 uker"):
-        send(
-            approver,
-            "Gi pålegg",
-            legal_basis="Abonnementsvilkårene",
-            repair_by=str(clock.today() + timedelta(weeks=4)),
-        )
+        send(approver, "Gi pålegg")
     order_link, number = owner.url, re.search(r"VA-\d+-\d+", owner.inner_text("main"))[0]
 
     plumber = new_client(viewport=PHONE)

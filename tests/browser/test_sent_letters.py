@@ -33,7 +33,7 @@ def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
     date_form.locator("[name=due_on]").fill("2120-01-01")
     date_form.locator("[type=submit]").click()
     expect(desk.page.get_by_role("alert")).to_contain_text("mer enn tolv uker fram i tid")
-    expect(date_form.locator("[name=sure]")).to_be_visible()
+    expect(date_form.locator("[name=confirmed]")).to_be_visible()
     look(desk.page, "svarfrist")
     later = clock.today() + timedelta(days=30)
     date_form.locator("[name=due_on]").fill(later.isoformat())

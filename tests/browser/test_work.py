@@ -62,7 +62,7 @@ def test_a_plumber_orders_documents_and_is_done(
         opened = zone.page.locator("details.more[open]")
         expect(opened).to_contain_text("er det riktig bestilling?")
         opened.locator("[type=submit]").click()
-    zone.page.get_by_label("Arbeidet er utført før tiden").check()
+    zone.page.get_by_label("Ja, fortsett likevel").check()
     zone.page.click("details[open] [type=submit]")
     expect(zone.page.locator(".tag, .ds-tag").first).to_contain_text("Utført")
 
@@ -81,7 +81,7 @@ def test_a_plumber_orders_documents_and_is_done(
     caseworker.open_compared(approved_case)
     caseworker.page.click("[data-main-action]")
     expect(caseworker.page.locator(".summary")).to_contain_text("er ikke satt på igjen")
-    caseworker.page.check("#skjema-godkjenn-dokumentasjon [name=sure]")
+    caseworker.page.check("#skjema-godkjenn-dokumentasjon [name=confirmed]")
     caseworker.finish("Godkjenn dokumentasjonen")
     expect(caseworker.page.locator("#hode")).to_contain_text("Avsluttet")
     firm.open(f"/saker/{approved_case}")

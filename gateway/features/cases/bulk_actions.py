@@ -21,14 +21,14 @@ from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.handling import AssignCases
 from services.cases.contract.types.handovers import Handover
 from services.cases.contract.types.objections import ObjectionIds
-from services.chassis.messages import FieldError, InvalidRequest, Message
+from services.chassis.messages import Confirmable, FieldError, InvalidRequest, Message, Replaced
 
 BulkActionName = Literal["take", "assign", "accept", "approve"]
 UNASSIGNED = "none"
 _APPROVING_ACTIONS = ("accept", "approve")
 
 
-class SelectedCase(Message):
+class SelectedCase(Confirmable):
     """A case as the caller saw it."""
 
     case_id: str = Field(min_length=1, max_length=100)
@@ -54,10 +54,8 @@ class BulkAction(Message):
     cases: list[SelectedCase] = Field(min_length=1, max_length=100)
     person_id: str = Field(default="", max_length=100)
     """Required to assign: the new caseworker, or `none` to return the cases to the queue."""
-    check_meters: bool = False
-    """Whether `accept` refuses a case that has `meter_warnings`."""
-    check_dispensation: bool = False
-    """Whether `accept` refuses a notice that asks for a dispensation."""
+    check_meters: Replaced = False
+    check_dispensation: Replaced = False
 
 
 class CaseResult(Message):

@@ -95,7 +95,6 @@ def _deficiencies(form: PostedForm) -> dict[str, Any]:
         **_addition(form),
         "due_on": form.text("due_on") or None,
         "severity": form.text("severity", "minor"),
-        "sure": form.text("sure") == "yes",
     }
 
 
@@ -104,8 +103,7 @@ def _waived(form: PostedForm) -> dict[str, Any]:
 
 
 def _answer_date(form: PostedForm) -> dict[str, Any]:
-    sure = form.text("sure") == "yes"
-    return {"due_on": form.text("due_on") or None, "reason": form.text("reason"), "sure": sure}
+    return {"due_on": form.text("due_on") or None, "reason": form.text("reason")}
 
 
 def _with_standard(form: PostedForm, field: str, separator: str = "\n") -> str:
@@ -133,7 +131,6 @@ def _decision(form: PostedForm) -> dict[str, Any]:
         "undocumented": _conditions(form, "undocumented"),
         "text": _with_standard(form, "text", "\n\n"),
         "legal_basis": _legal_basis(form),
-        "sure": form.text("sure") == "yes",
     }
 
 
@@ -144,7 +141,7 @@ def _final_decision(form: PostedForm) -> dict[str, Any]:
     """
     if not form.text("outcome"):
         raise InvalidRequest(errors=[FieldError(field="outcome", code="outcome_required")])
-    return {**_decision(form), "check_reasons": True, "as_proposed": "next_in" in form.data}
+    return {**_decision(form), "as_proposed": "next_in" in form.data}
 
 
 def _correction(form: PostedForm) -> dict[str, Any]:
@@ -162,38 +159,23 @@ def _appeal_letter(form: PostedForm) -> dict[str, Any]:
 
 
 def _statement(form: PostedForm) -> dict[str, Any]:
-    sure = form.text("sure") == "yes"
     text = _with_standard(form, "text", "\n\n")
-    return {"text": text, "conditions": _conditions(form), "sure": sure}
+    return {"text": text, "conditions": _conditions(form)}
 
 
 def _reason(form: PostedForm) -> dict[str, Any]:
     return {"reason": form.text("reason")}
 
 
-def _ending(form: PostedForm) -> dict[str, Any]:
-    return {"reason": form.text("reason"), "sure": form.text("sure") == "yes"}
-
-
-def _acceptance(form: PostedForm) -> dict[str, Any]:
-    return {**_ending(form), "check_dispensation": True}
-
-
 def _closing(form: PostedForm) -> dict[str, Any]:
-    return {**_ending(form), "accepts": form.text("by_mistake") != "yes", "check_document": True}
-
-
-def _final_approval(form: PostedForm) -> dict[str, Any]:
-    return {**_ending(form), "check_water": True, "check_turned_on": True, "check_orders": True}
+    return {**_reason(form), "accepts": form.text("by_mistake") != "yes"}
 
 
 def _extension(form: PostedForm) -> dict[str, Any]:
-    sure = form.text("sure") == "yes"
     special = form.text("special_circumstances") == "yes"
     return {
         "until": form.text("until") or None,
         "reason": form.text("reason"),
-        "sure": sure,
         "special_circumstances": special,
     }
 
@@ -214,8 +196,8 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "uttalelse": (decisions.AnswerStatement, _statement),
     "forleng": (endings.ExtendCase, _extension),
     "avslutt": (endings.CloseCase, _closing),
-    "til-etterretning": (endings.AcceptNotice, _acceptance),
-    "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _final_approval),
+    "til-etterretning": (endings.AcceptNotice, _reason),
+    "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _reason),
     "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),
     "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),
     "annuller": (staff_cases.CancelRegistration, _reason),
@@ -231,7 +213,7 @@ _SHOWN = {move for move, _read in FORMS.values()}
 REASON_ONLY_MOVES = {
     move.action: move
     for move in declared_in("services.cases.contract.operations", StaffMove)
-    if move not in _SHOWN and move.model_fields.keys() == {"case_id", "reason"}
+    if move not in _SHOWN and move.model_fields.keys() == {*Move.model_fields, "reason"}
 }
 """Actions that need only a reason. They share a generic form, posted to the action's name."""
 FORMS.update({action: (move, _reason) for action, move in REASON_ONLY_MOVES.items()})

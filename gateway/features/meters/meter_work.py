@@ -14,6 +14,5 @@ async def send_meter_work(request: Request, caller: Caller, case_id: str) -> Res
     form = await read_form(request)
     texts = {x: form.text(x) or None for x in ("old_meter_number", "new_meter_number", "done_on")}
     readings = {x: form.number(x) for x in ("old_meter_reading", "new_meter_reading")}
-    sure = bool(form.text("sure"))
-    await submit(request, caller, ReportMeterWork, case_id=case_id, sure=sure, **texts, **readings)
+    await submit(request, caller, ReportMeterWork, case_id=case_id, **texts, **readings)
     return redirect(f"/saker/{case_id}")

@@ -194,6 +194,6 @@ async def move_order(request: Request, caller: Contractor, order_id: str, move: 
             order = await caller.call(GetOrder(order_id=order_id))
             fields["details"] = {**order.details.model_dump(), **answers}
     elif move == "cancel":
-        fields |= {**form.texts("reason"), "sure": form.text("sure") == "yes"}
+        fields |= form.texts("reason")
     await submit(request, caller, MOVES[move], order_id=order_id, **fields)
     return redirect(f"/bestillinger/{order_id}")

@@ -122,7 +122,7 @@ async def _save_and_go(
             refusal = problem_for(caller, FormIncomplete(errors=errors))
         if wanted == SEND and not refusal:
             confirmed = [key[:400] for key in form.all("confirmed")[:50]]
-            requested = SubmitCase(case_id=case_id, within_area=True, confirmed_warnings=confirmed)
+            requested = SubmitCase(case_id=case_id, confirmed=confirmed)
             await caller.call_with_retry(requested, "DocumentNotReady")
     except FAILURES as failure:
         refusal = problem_for(caller, failure)

@@ -108,7 +108,6 @@ async def order_repair(
         caller,
         IssueRepairOrder,
         case_id=case_id,
-        sure=bool(form.text("sure")),
         confirmed_objections=form.text("confirmed_objections").split(),
         appeal_body=form.text("appeal_body") or None,
         **form.texts("text", "legal_basis", "repair_by"),

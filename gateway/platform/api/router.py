@@ -27,6 +27,8 @@ class ProblemField(BaseModel):
     field: str = Field(examples=["admin.mobile"])
     code: str = Field(examples=["mobile_invalid"])
     message: str = Field(examples=["Oppgi et norsk mobilnummer."])
+    question: str = Field(default="", exclude_if=lambda question: not question)
+    """If present, the error is a question: repeat the request with this value in `confirmed`."""
 
 
 class ProblemDocument(BaseModel):

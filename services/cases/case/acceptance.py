@@ -8,7 +8,7 @@ from datetime import datetime
 from services.cases.case import completion_letter, done_report
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
-    ensure_confirmed,
+    ask_about_objections,
 )
 from services.cases.contract.events.completion import (
     DocumentationApproved,
@@ -29,9 +29,7 @@ def accept(
     case: LockedCase,
     *,
     seen: datetime | None,
-    confirmed_objections: list[str] | None,
-    sure: bool = False,
-    doubts: Mapping[str, bool] | None = None,
+    questions: Mapping[str, object] | None = None,
     reason: str = "",
     rule: RuleRef | None = None,
 ) -> None:
@@ -41,12 +39,11 @@ def accept(
     done is closed, and the caller must then end its orders.
 
     Raises, before changing anything: RoleMissing, ActionNotOpen, CaseChanged if the firm has sent
-    something after `seen`, and InvalidRequest if a question is unanswered or any of `doubts` is
-    true, unless `sure`, or if an objection is not confirmed.
+    something after `seen`, and InvalidRequest for an objection or question that is not confirmed.
     """
     case.ensure_open("accept_notice", seen=seen)
-    ensure_confirmed(case, confirmed_objections)
-    case.ensure_no_question(sure=sure, **doubts or {})
+    ask_about_objections(case)
+    case.ask(**questions or {})
     row, actor = case.row, case.actor
     person = None if rule else PersonRef(person_id=actor.user_id, name=actor.name)
     take_if_unassigned(case)

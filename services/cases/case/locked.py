@@ -28,7 +28,7 @@ from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUIL
 from services.cases.model import Case, CaseHistory
 from services.cases.store import access, cases, clocks, documents, handling_rounds, identity, zones
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, Event, FieldError, InvalidRequest
+from services.chassis.messages import Actor, Event, Question
 from services.chassis.norway import end_of_day
 from services.chassis.text import clean_line
 
@@ -164,15 +164,10 @@ class LockedCase(VisibleCase):
         """Whether the firm has asked a question that is still unanswered."""
         return self.row.asked_at is not None
 
-    def ensure_no_question(self, *, sure: bool, **doubts: bool) -> None:
-        """Require confirmation (`sure`) if a question is unanswered or any of `doubts` is true.
-
-        Raises InvalidRequest with one error code per reason.
-        """
-        doubts = {"question_open": self.has_open_question, **doubts}
-        codes = [code for code, holds in doubts.items() if holds]
-        if codes and not sure:
-            raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in codes])
+    def ask(self, *more: Question, **about: object) -> None:
+        """Have the user confirm these questions, and that the firm's own is left unanswered."""
+        about = {"question_open": self.row.asked_at, **about}
+        self.work.checks.ask(*(Question(check, facts) for check, facts in about.items()), *more)
 
     def await_answer(self) -> None:
         """Record that the firm is waiting for an answer to a question."""

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
-
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.plugins import PLUGINS
 from services.cases.contract.types.objections import Objection
 from services.cases.store import objections
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, Question
 
 
 def list_objections(case: GuardedCase, *, query: bool = True) -> list[Objection]:
@@ -23,15 +21,18 @@ def list_objections(case: GuardedCase, *, query: bool = True) -> list[Objection]
     return found
 
 
-def ensure_confirmed(case: GuardedCase, confirmed: Collection[str] | None) -> None:
-    """Raise InvalidRequest with each kind of objection whose id is not in `confirmed`.
-
-    None skips the check, for clients that predate it. Call this before the transition.
-    """
-    if confirmed is None:
-        return
-    left = [each for each in list_objections(case) if each.objection_id not in confirmed]
-    if kinds := objections.kinds_of(left):
-        raise InvalidRequest(
-            errors=[FieldError(field="confirmed_objections", code=kind) for kind in kinds]
+def ask_about_objections(case: GuardedCase) -> None:
+    """Ask about each kind of objection whose ids are not confirmed. Call before the transition."""
+    checks = case.work.checks
+    found = list_objections(case) if checks.apply("objections") else []
+    left = [each for each in found if each.objection_id not in checks.confirmed]
+    checks.ask(
+        *(
+            Question(
+                "objections",
+                [kind, sorted(each.objection_id for each in left if each.kind == kind)],
+                FieldError(field="confirmed_objections", code=kind),
+            )
+            for kind in objections.kinds_of(left)
         )
+    )

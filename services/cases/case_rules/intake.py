@@ -24,6 +24,7 @@ from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import identity, objections
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Refusal
+from services.chassis.messages.questions import Checks
 
 
 @dataclass
@@ -117,8 +118,8 @@ def _try_to_accept(case: LockedCase, rule: RuleRef, verdicts: set[RuleVerdict]) 
     ] or identity.is_firm_stopped(session, row.firm_id, row.utility):
         return False
     try:
-        with case.work.savepoint():
-            accept(case, seen=row.submitted_at, confirmed_objections=[], rule=rule)
+        with case.work.savepoint(), case.work.checking(Checks()):
+            accept(case, seen=row.submitted_at, rule=rule)
             if row.status == "closed":
                 LockedOrder.end_all(case, "")
     except Refusal:

@@ -19,7 +19,7 @@ from services.cases.domain.deadlines import (
 )
 from services.cases.model import Letter, LetterItem
 from services.cases.store import documents, freezes, letters
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 from services.chassis.norway import end_of_day, working_days_between
 
 
@@ -107,19 +107,19 @@ def _name_targets(case: LockedCase, items: Sequence[LetterItem]) -> dict[str, Te
     return names
 
 
-def ensure_valid_due_date(case: LockedCase, due_on: date | None, *, sure: bool) -> None:
-    """Validate a letter's due date.
-
-    Raises DateInThePast, and InvalidRequest for a date very near or far ahead unless `sure`.
-    """
+def ensure_valid_due_date(case: LockedCase, due_on: date | None) -> None:
+    """Raise DateInThePast, and have the user confirm a due date that is very near or far ahead."""
     due_at(case, due_on)
-    if due_on is None or sure:
+    if due_on is None:
         return
     today = local_day(case.work.now)
     if due_on > today + FAR_AHEAD:
-        raise InvalidRequest(errors=[FieldError(field="due_on", code="far_ahead")])
-    if working_days_between(today, due_on) < SHORT_NOTICE_WORKING_DAYS:
-        raise InvalidRequest(errors=[FieldError(field="due_on", code="short_notice")])
+        code = "far_ahead"
+    elif working_days_between(today, due_on) < SHORT_NOTICE_WORKING_DAYS:
+        code = "short_notice"
+    else:
+        return
+    case.work.checks.ask(Question(code, due_on, FieldError(field="due_on", code=code)))
 
 
 def due_at(case: LockedCase, due_on: date | None) -> datetime:

@@ -34,10 +34,14 @@ class Water:
         self._orders = [each for each in orders if each.kind in {"shut_off", "turn_on"}]
 
     @property
-    def is_off(self) -> bool:
-        """Whether the water was shut off and has not been turned on since."""
+    def off_since(self) -> datetime | None:
+        """When the water was shut off, unless it has been turned on since."""
         done = [(each.log[-1].at, each.kind) for each in self._orders if each.status == "done"]
-        return bool(done) and max(done)[1] == "shut_off"
+        return max(done)[0] if done and max(done)[1] == "shut_off" else None
+
+    @property
+    def is_off(self) -> bool:
+        return self.off_since is not None
 
     @property
     def lacks_turn_on_order(self) -> bool:

@@ -24,7 +24,7 @@ from services.cases.meters.model import MeterJob
 from services.cases.meters.warnings import about_meters
 from services.cases.model import Case
 from services.cases.store import access, submissions
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 from services.chassis.messages.editing import version_of
 from services.chassis.norway import start_of_day
 
@@ -83,7 +83,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     """Store the answers in the form and the journal, and bring a finished job's line up to date."""
     register.lock(case.work.session, case.row.utility)
     row, allowed = case.row, view(case)
-    given = request.model_dump(exclude={"case_id", "sure", "seen"}, exclude_none=True)
+    given = request.model_dump(exclude={"case_id", "sure", "seen", "confirmed"}, exclude_none=True)
     if allowed is None or given.keys() - allowed.values.keys():
         raise ActionNotOpen(action="report_meter_work", status=row.status, reason="status")
     request.ensure_newest(allowed.version)
@@ -95,7 +95,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     has_reading = "old_meter_reading" in given or not swaps.needs_reading(case, done_on)
     if is_new_day and has_reading and swaps.form_has_day(case):  # reopening deletes the job
         answers[swaps.DAY_OF_WORK] = done_on.isoformat()
-    rows = _answer(case, answers, sure=request.sure)
+    rows = _answer(case, answers)
     if allowed.is_doubted:
         swaps.DOUBTED.set(row, None)
     if "old_meter_reading" in given and (job or row.completed_on):
@@ -103,12 +103,12 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
             rows.append(records.row(FINAL_READING, f"{given['old_meter_reading']:.10g}"))
         swaps.CONFIRMED.set(row, swaps.MeterData())
     if job and is_new_day:
-        if done_on < local_day(row.begun_at) - LONG_BEFORE and not request.sure:
-            raise InvalidRequest(errors=[FieldError(field="sure", code="meter_date_early")])
+        is_early = done_on < local_day(row.begun_at) - LONG_BEFORE
+        case.work.checks.ask(Question("meter_date_early", is_early and done_on))
         rows.append(records.row(DONE_ON, f"{done_on:%d.%m.%Y}"))
         _move_work(row, job, done_on)
     if job:
-        _settle(case, job, is_changed=bool(rows), sure=request.sure)
+        _settle(case, job, is_changed=bool(rows))
     missing = job.missing if job else swaps.missing_answers(case)
     if (job or case.by_firm) and (
         errors := [FieldError(field=x, code="missing") for x in missing if x in allowed.values]
@@ -133,12 +133,16 @@ def _move_work(row: Case, job: MeterJob, done_on: date) -> None:
     job.done_on, row.completed_on = done_on, row.completed_on and done_on
 
 
-def _settle(case: LockedCase, job: MeterJob, *, is_changed: bool, sure: bool) -> None:
+def _settle(case: LockedCase, job: MeterJob, *, is_changed: bool) -> None:
     """Update the job's line. Staff who save a repeat unchanged ask to bill it, and must confirm."""
-    swaps.settle(case, job, even_if_repeated=sure and not (is_changed or case.by_firm))
+    swaps.settle(case, job)
     if job.repeats and not is_changed:
-        doubt = FieldError(field="sure", code="meter_job_repeated", facts={"value": job.repeats})
-        raise InvalidRequest(errors=[doubt])
+        error = FieldError(field="", code="meter_job_repeated", facts={"value": job.repeats})
+        question = Question(error.code, job.repeats, error)
+        if case.by_firm:
+            raise InvalidRequest(errors=[question.as_error("sure", {})])
+        case.work.checks.ask(question)
+        swaps.settle(case, job, even_if_repeated=True)
 
 
 def withdraw(case: LockedCase) -> None:
@@ -151,7 +155,7 @@ def withdraw(case: LockedCase) -> None:
         submissions.add(case.work, row, corrects=True)
 
 
-def _answer(case: LockedCase, answers: dict[str, Any], *, sure: bool) -> list[records.Row]:
+def _answer(case: LockedCase, answers: dict[str, Any]) -> list[records.Row]:
     """Change the form, and return a row for the journal for each changed answer."""
     row, before = case.row, case.row.form
     changed = {name: value for name, value in answers.items() if value != before.get(name)}
@@ -163,9 +167,8 @@ def _answer(case: LockedCase, answers: dict[str, Any], *, sure: bool) -> list[re
         kind = {swaps.KIND: "replace" if has_old and has_new else "remove" if has_old else "new"}
     case.set_form(case.type.visible(before | case.type.normalise(kind) | changed))
     doubts = [x for x in about_meters(case, is_reported_now=True) if x.field in changed]
-    if doubts and not sure:
-        errors = [FieldError(field="sure", code=x.code, facts={"value": x.value}) for x in doubts]
-        raise InvalidRequest(errors=errors)
+    errors = [FieldError(field="", code=x.code, facts={"value": x.value}) for x in doubts]
+    case.work.checks.ask(*(Question("meter_answer", [x, changed], x) for x in errors))
     if doubts and case.by_firm:
         swaps.DOUBTED.set(row, swaps.Doubted())
     submissions.add(case.work, row, corrects=not case.by_firm)

@@ -53,16 +53,17 @@ class TurnOn:
         book = on.open_book()
         on.book(book.find(at, on.row.crew) or book.find(at) or Booked(at, ""))
 
-    def apply(self, action: str, *, sure: bool = False) -> None:
+    def apply(self, action: str) -> None:
         """Record the shut-off's action on it too.
 
-        The zone's action confirms it, unless it has no crew, or an unusual time without `sure`.
+        The zone's action confirms it, unless it has no crew, or an unconfirmed, unusual time.
         """
         on = self._order
         if on is None or on.window is None:
             return
         is_unusual = on.open_book().is_unusual(Interval(on.window.starts_at, on.window.ends_at))
-        confirms = action != "change" and not on.lacks_crew and (sure or not is_unusual)
+        is_allowed = not is_unusual or on.work.checks.has_confirmed("odd_time")
+        confirms = action != "change" and not on.lacks_crew and is_allowed
         status: OrderStatus
         if on.window != self._before:
             status = "planned" if confirms else "sent"

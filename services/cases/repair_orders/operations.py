@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
-from services.cases.case.objections import ensure_confirmed
+from services.cases.case.objections import ask_about_objections
 from services.cases.catalogue.files import read_shared
 from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.case_numbers import full_number
@@ -26,7 +26,7 @@ from services.cases.store import case_types, cases, identity, zones
 from services.chassis.db import cursors
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 
 MAX_AHEAD = timedelta(days=1096)
 PAGE_SIZE = 100
@@ -64,9 +64,9 @@ def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
     case.ensure_open("issue_repair_order")
     row, terms = case.row, order.terms_of(case.row)
     _ensure_ahead(work, "repair_by", request.repair_by)
-    ensure_confirmed(case, request.confirmed_objections)
-    if local_day(work.now) <= terms.respond_by and not (row.decision or request.sure):
-        raise InvalidRequest(errors=[FieldError(field="sure", code="owner_may_comment")])
+    ask_about_objections(case)
+    is_early = local_day(work.now) <= terms.respond_by and not row.decision
+    work.checks.ask(Question("owner_may_comment", is_early and terms.respond_by))
     case.apply("issue_repair_order")
     case.set_decision_aside()
     bodies = {each["value"]: each["label"] for each in read_shared().choices["appeal_body"]}

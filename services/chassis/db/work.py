@@ -16,6 +16,7 @@ from services.chassis.db.audit import Entry
 from services.chassis.db.pending import Pending
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Event
+from services.chassis.messages.questions import Checks
 from services.chassis.metrics import EVENTS_EMITTED
 
 E = TypeVar("E", bound=Event)
@@ -58,6 +59,7 @@ class Work:
     trace: str
     cause: Envelope | None = None
     """The event being handled, if this is an event handler's transaction."""
+    checks: Checks = field(default_factory=Checks)
     pending: Pending = field(default_factory=Pending)
     after_commit: list[Callable[[], None]] = field(default_factory=list)
     """Best-effort callbacks that wake idle background loops; never for required effects."""
@@ -146,6 +148,15 @@ class Work:
             self.pending.shorten(before)
         else:
             nested.commit()
+
+    @contextmanager
+    def checking(self, checks: Checks) -> Iterator[None]:
+        """Run a block with other checks than the request's, whose open questions are ignored."""
+        before, self.checks = self.checks, checks
+        try:
+            yield
+        finally:
+            self.checks = before
 
     def rehearse(self, act: Callable[[], object], event: type[E]) -> E:
         """Dry-run `act` and return the last `event` it would publish; its exceptions propagate."""

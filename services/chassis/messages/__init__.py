@@ -5,6 +5,7 @@ from services.chassis.messages.addresses import Email, StoredEmail, ValidEmail
 from services.chassis.messages.editing import Edit, version_of
 from services.chassis.messages.links import holds_link
 from services.chassis.messages.practice import is_practice, practice_code, utility_shown
+from services.chassis.messages.questions import Confirmable, Question
 from services.chassis.messages.refusal import (
     AlreadyDone,
     Busy,
@@ -18,6 +19,7 @@ from services.chassis.messages.refusal import (
     RoleMissing,
     SignInRequired,
 )
+from services.chassis.messages.released_checks import Replaced
 from services.chassis.messages.texts import Lines, Markdown, OneLine
 from services.chassis.messages.wire import (
     Actor,
@@ -41,6 +43,7 @@ __all__ = [
     "Audience",
     "Busy",
     "Command",
+    "Confirmable",
     "Edit",
     "Email",
     "Envelope",
@@ -57,7 +60,9 @@ __all__ = [
     "OneLine",
     "Overtaken",
     "Query",
+    "Question",
     "Refusal",
+    "Replaced",
     "Request",
     "RoleMissing",
     "SignInRequired",

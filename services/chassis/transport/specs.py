@@ -15,6 +15,7 @@ from services.chassis.messages import Event, Request
 from services.chassis.messages.access import StepUpLevel
 from services.chassis.messages.contracts import modules_of
 from services.chassis.messages.refusal import StepUpNeeded
+from services.chassis.messages.released_checks import checks_of
 
 StepUpCheck = Callable[[Work, StepUpLevel], None]
 
@@ -59,11 +60,15 @@ class OperationSpec:
         return hasattr(self.function, "autocommit")
 
     def run(self, request: Request[Any], work: Work) -> BaseModel:
-        """Enforce the request's access and step-up, and call the function."""
+        """Enforce the request's access, step-up and questions around the function."""
         self.request.access.ensure(work.actor)
         if self.request.step_up:
             self.check_step_up(work, self.request.step_up)
-        return self.function(request, work)
+        work.checks = checks = checks_of(request)
+        reply = self.function(request, work)
+        if request.mutates:
+            checks.ensure_none_open()
+        return reply
 
 
 @dataclass(frozen=True)

@@ -50,7 +50,7 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(new_tab, firm_a
     assert "Forslaget venter på deg" in status
     assert "Foretaket har stilt et spørsmål" in status
     tab.check("", "#innvendinger")
-    tab.press("Fatt vedtak").check("Gå videre uten å svare", decision)
+    tab.press("Fatt vedtak").check("Ja, fortsett likevel", decision)
     assert "Saken er godkjent" in tab.press("Fatt vedtak", decision).text("#status")
     assert "Saken er ferdig behandlet" in tab.press("Trenger ikke svar").text("#status")
 

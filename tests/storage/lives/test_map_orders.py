@@ -20,10 +20,9 @@ def test_staff_are_asked_for_the_map_until_it_is_an_outgoing_document(life, jour
     assert (life.others.reload(case).status == "closed") is is_sent
 
 
-@pytest.mark.parametrize("choice", ["sure", "by_mistake"])
-def test_staff_can_choose_to_close_it_without_a_map(life, choice):
+def test_staff_can_close_a_mistaken_order_without_a_map(life):
     case = life.town.submit("VAKART")
-    form = {"seen": life.others.reload(case).updated_at.isoformat(), choice: "yes"}
+    form = {"seen": life.others.reload(case).updated_at.isoformat(), "by_mistake": "yes"}
     life.town.post(f"/saker/{case.case_id}/avslutt", form)
 
     assert life.others.reload(case).status == "closed"

@@ -95,7 +95,7 @@ def test_a_turn_on_cannot_be_done_before_its_shut_off(life):
 
     with pytest.raises(RemoteRefusal, match="ActionNotOpen"):
         outage.do(orders.CompleteOrder, "turn_on")
-    page = life.town.post(f"/bestillinger/{outage.ids['turn_on']}/complete", {"sure": "yes"})
+    page = life.town.post(f"/bestillinger/{outage.ids['turn_on']}/complete", {})
     assert "Stengingen er ikke meldt utført" in page.text
 
 

@@ -57,7 +57,7 @@ async def submit_deficiencies(request: Request, caller: Caller, case_id: str, mo
     """Send a deficiency letter or an addition to it, or save the draft."""
     form = await read_form(request)
     operation, read = FORMS[move]
-    values = {**read(form), "case_id": case_id}
+    values = {**read(form), "case_id": case_id, "confirmed": form.confirmed()}
     values["document_ids"] = await store_enclosures(request, caller, case_id)
     if form.text("go") == "prepare":
         operation = PrepareLetter

@@ -137,11 +137,12 @@ def _bulk_action(form: PostedForm) -> BulkAction:
             "seen": form.text(f"seen.{case_id}") or None,
             "instead_of": form.text(f"had.{case_id}") if assigning else None,
             "confirmed_objections": form.text("confirmed_objections").split(),
+            "confirmed": [],
         }
         for case_id in form.all("case_ids")
     ]
     values = {"action": form.text("do"), "cases": cases, "person_id": form.text("person_id")}
-    return validate(BulkAction, {**values, "check_meters": True, "check_dispensation": True})
+    return validate(BulkAction, values)
 
 
 async def _queue_values(

@@ -171,7 +171,6 @@ async def shield(request: Request, caller: Shielder, case_id: str, document_id: 
         ShieldDocument,
         document_id=document_id,
         letters=form.all("letters"),
-        sure=form.text("sure") == "yes",
         **_shield(form),
     )
     return redirect(f"/saker/{case_id}/dokumenter/{document_id}")

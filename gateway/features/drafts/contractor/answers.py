@@ -62,7 +62,7 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
         if not answers:
             raise EmptyAnswer(errors=_first_open(case))
         reply = {"case_id": case_id, "answers": answers, "values": corrections.other_values}
-        supplement = validate(SupplementCase, {**reply, "within_area": True, "check_rules": True})
+        supplement = validate(SupplementCase, {**reply, "confirmed": []})
         await caller.call_with_retry(supplement, "DocumentNotReady")
     except FAILURES as failure:
         problem = _by_added_field(_by_item(problem_for(caller, failure), answers), corrections)

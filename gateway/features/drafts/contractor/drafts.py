@@ -155,10 +155,8 @@ async def submit_case(request: Request, caller: Contractor, case_id: str) -> Res
     form = await read_form(request)
     version = form.text("version")
     seen = int(version) if version.isdigit() else None
-    confirmed = {"confirmed_warnings": form.all("confirmed_warnings")}
-    requested = validate(
-        SubmitCase, {"case_id": case_id, "version": seen, "within_area": True, **confirmed}
-    )
+    confirmed = form.all("confirmed_warnings")
+    requested = validate(SubmitCase, {"case_id": case_id, "version": seen, "confirmed": confirmed})
     try:
         await with_idempotency_key(caller, form).call_with_retry(requested, "DocumentNotReady")
     except FAILURES as failure:

@@ -115,7 +115,7 @@ async def describe(request: Request, caller: Duty, reference: str) -> Response:
 async def resolve(request: Request, caller: Duty, reference: str) -> Response:
     """Close an incident with its cause and a note. The list then offers to undo this."""
     fields = (await read_form(request)).texts("cause", "note", "water")
-    water = {"water": fields.pop("water") or None, "check_water": True}
+    water = {"water": fields.pop("water") or None}
     await submit(request, caller, ResolveIncident, reference=reference, **fields, **water)
     return redirect(f"/hendelser?lukket={reference}")
 

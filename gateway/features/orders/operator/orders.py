@@ -176,8 +176,6 @@ MOVES: dict[str, type[OrderAction]] = {
 }
 MOVES_WITHOUT_REASON = ("accept", "start")
 MOVES_WITH_NOTE = ("complete", "report_fault")
-MOVES_NEEDING_CONFIRMATION = ("move", "reject", "complete")
-MOVES_WITH_TIME_CHECK = ("move", "complete")
 CHECKED = {"approve": True, "return": False, "undo": None}
 """Maps each review button to the checklist item's `approved` value."""
 
@@ -198,10 +196,6 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
         fields |= {"wanted": _wanted(form), "crew": form.text("crew")}
     if move in MOVES_WITH_NOTE:
         fields["internal_note"] = form.text("internal_note")
-    if move in MOVES_NEEDING_CONFIRMATION:
-        fields["sure"] = form.text("sure") == "yes"
-    if move in MOVES_WITH_TIME_CHECK:
-        fields["check_time"] = True
     await submit(request, caller, MOVES[move], order_id=order_id, **fields)
     return redirect(local_path(form.text("til"), f"/bestillinger/{order_id}"))
 
@@ -226,7 +220,6 @@ async def check_item(request: Request, caller: Checker, case_id: str, item: str)
         case_id=case_id,
         item=item,
         approved=CHECKED.get(form.text("go"), False),
-        check_survey=True,
         reason=form.text("reason"),
         seen=form.text("seen") or None,
     )

@@ -42,6 +42,7 @@ answer:
   'no': 'No'
 form:
   error_prefix: 'Error:'
+  confirm_questions: Yes, continue anyway
   choose: Choose
   optional: (optional)
   characters_left: 'Characters left: {number}'

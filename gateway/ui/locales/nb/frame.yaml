@@ -42,6 +42,7 @@ answer:
   'no': Nei
 form:
   error_prefix: 'Feil:'
+  confirm_questions: Ja, fortsett likevel
   choose: Velg
   optional: (valgfritt)
   characters_left: '{number} tegn igjen'

@@ -42,6 +42,7 @@ answer:
   'no': Nei
 form:
   error_prefix: 'Feil:'
+  confirm_questions: Ja, hald fram likevel
   choose: Vel
   optional: (valfritt)
   characters_left: '{number} teikn att'

@@ -15,7 +15,7 @@ async function drop(cell) {
     await call("POST", `/orders/${times.order}/actions/move`, {
       wanted,
       crew,
-      check_time: true,
+      confirmed: [],
       seen: Number(times.seen),
     });
     location.reload();

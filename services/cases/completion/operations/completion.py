@@ -8,7 +8,7 @@ from services.cases.case import completion_letter, on_behalf, records, step_reco
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
-    ensure_confirmed,
+    ask_about_objections,
 )
 from services.cases.contract.completion_errors import (
     EmptyDelivery,
@@ -61,7 +61,7 @@ from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import completion, documents, freezes, objections, orders
 from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 from services.chassis.norway import start_of_day
 
 
@@ -206,7 +206,7 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
         _take_back_approval(case, item)
     else:
         _ensure_reason(request, item)
-        if request.check_survey and request.approved and item.kind == SURVEY_KIND:
+        if work.checks.apply("survey") and request.approved and item.kind == SURVEY_KIND:
             ensure_survey_explained(case, request.reason)
         _check(case, item, approved=request.approved, reason=request.reason)
     case.apply("check_item", facts={"label": item.label, "reason": request.reason})
@@ -328,21 +328,21 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     """Approve the delivered final documentation and end the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
-    InvalidRequest if the last trench inspection failed, a question is unanswered or one of the
-    request's `check_` options applies, unless confirmed with `sure`.
+    InvalidRequest if the last trench inspection failed, a question is unanswered, the water is
+    off or an order would be cancelled, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
-    ensure_confirmed(case, request.confirmed_objections)
-    if request.confirmed_objections is not None:
+    ask_about_objections(case)
+    if work.checks.apply("survey"):
         ensure_survey_explained(case, request.reason)
     placed = orders.list_of_case(work.session, case.row.id)
-    case.ensure_no_question(
-        sure=request.sure,
-        somebody_comes=request.check_orders and bool(LockedOrder.list_ending_with(case)),
-        not_in_order=needs_reinspection(placed),
-        water_off=(request.check_water and Water(placed).lacks_turn_on_order)
-        or (request.check_turned_on and Water(placed).is_off),
+    water = Water(placed)
+    check = "water_off" if water.lacks_turn_on_order else "turn_on_pending"
+    case.ask(
+        Question(check, water.off_since, FieldError(field="", code="water_off")),
+        somebody_comes=[(x.id, x.starts_at) for x in LockedOrder.list_ending_with(case)],
+        not_in_order=needs_reinspection(placed) and len(placed),
     )
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():

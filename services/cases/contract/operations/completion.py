@@ -22,7 +22,7 @@ from services.cases.contract.types.moves import (
     Judgement,
     StaffMove,
 )
-from services.chassis.messages import Command, Lines, Query, firm, staff
+from services.chassis.messages import Command, Confirmable, Lines, Query, Replaced, firm, staff
 from services.chassis.norway import Day
 
 ItemName = Annotated[str, Field(max_length=60)]
@@ -82,7 +82,7 @@ class TakeBackFile(Command[Checklist]):
     document_id: str = Field(max_length=100)
 
 
-class CheckItem(Command[Checklist]):
+class CheckItem(Command[Checklist], Confirmable):
     """Review a documentation item: approve, return or waive it, or undo an approval (staff)."""
 
     access = staff(*STAFF_CORRESPONDENTS)
@@ -97,8 +97,7 @@ class CheckItem(Command[Checklist]):
 
     Raises CaseChanged if the firm has submitted anything since.
     """
-    check_survey: bool = False
-    """Whether approving a survey that differs from the permit needs a reason from one side."""
+    check_survey: Replaced = False
 
 
 class DeliverCompletion(ApplicantRequest, FirmMove):
@@ -139,21 +138,16 @@ class ReturnDocumentation(StaffMove):
 class ApproveDocumentation(Judgement, ConfirmsObjections):
     """Approve the final documentation, which ends the case.
 
-    Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed
-    and `sure` is not set. With `confirmed_objections`, raises ReasonMissing if the survey differs
-    from the permit and neither side has given a reason.
+    Raises DocumentationIncomplete, InvalidRequest with questions, and ReasonMissing if the survey
+    differs from the permit and neither side has given a reason.
     """
 
     action = "approve_documentation"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    sure: bool = False
-    """Confirms ending the case despite a failed open-trench inspection."""
-    check_water: bool = False
-    """Also require `sure` while the water is off with no order to turn it on."""
-    check_turned_on: bool = False
-    """Also require `sure` while the water is off, even if a turn-on is ordered."""
-    check_orders: bool = False
-    """Also require `sure` if the approval would cancel an order."""
+    sure: Replaced = False
+    check_water: Replaced = False
+    check_turned_on: Replaced = False
+    check_orders: Replaced = False
 
 
 class OrderCompletionLetter(Command[CaseView]):

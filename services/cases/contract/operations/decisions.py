@@ -9,13 +9,13 @@ from pydantic import Field
 from services.cases.contract.events.decisions import DecisionRecorded, StatementGiven
 from services.cases.contract.types.enums import Outcome
 from services.cases.contract.types.moves import ConfirmsObjections, Judgement, StaffMove
-from services.chassis.messages import Lines, Query, staff
+from services.chassis.messages import Lines, Query, Replaced, staff
 
 
 class ProposeDecision(Judgement, ConfirmsObjections):
     """Propose a decision to an approver.
 
-    Unless `sure` is set, raises InvalidRequest if a question from the firm is unanswered or no
+    Unless confirmed, raises InvalidRequest if a question from the firm is unanswered or no
     other approver is available.
     """
 
@@ -30,8 +30,7 @@ class ProposeDecision(Judgement, ConfirmsObjections):
 
     A refusal cannot have an empty basis. If the field is omitted, it gets the case type's default.
     """
-    sure: bool = False
-    """Confirms the action although the firm awaits an answer or no approver is available yet."""
+    sure: Replaced = False
 
 
 class PreviewProposal(Query[DecisionRecorded]):
@@ -71,10 +70,8 @@ class DecideCase(Judgement, ConfirmsObjections):
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
     legal_basis: Annotated[str, Field(max_length=4000), Lines] | None = None
     """Defaults to the proposal's if the outcome is the same, and then as in `ProposeDecision`."""
-    sure: bool = False
-    """Confirms the decision although a question from the firm is unanswered."""
-    check_reasons: bool = False
-    """Require new reasons if an approval is changed to a refusal or dismissal, or the reverse."""
+    sure: Replaced = False
+    check_reasons: Replaced = False
     as_proposed: bool = False
     """Raise InvalidRequest if the other fields would make the decision differ from the proposal."""
 
@@ -96,8 +93,7 @@ class AnswerStatement(Judgement, ConfirmsObjections):
     action = "answer_statement"
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     conditions: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
-    sure: bool = False
-    """Confirms the statement although a question from the firm is unanswered."""
+    sure: Replaced = False
 
 
 class PreviewStatement(Query[StatementGiven]):

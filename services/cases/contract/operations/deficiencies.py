@@ -21,7 +21,7 @@ from services.cases.contract.types.deficiencies import (
 )
 from services.cases.contract.types.enums import Severity
 from services.cases.contract.types.moves import ApplicantRequest, FirmMove, StaffMove
-from services.chassis.messages import Command, Lines, Query, firm, staff
+from services.chassis.messages import Command, Lines, Query, Replaced, firm, staff
 from services.chassis.norway import Day
 
 
@@ -39,8 +39,7 @@ class RequestInformation(StaffMove):
     Defaults to the case type's answer period, usually three weeks.
     """
     severity: Severity = "minor"
-    sure: bool = False
-    """Confirms a due date more than twelve weeks ahead."""
+    sure: Replaced = False
     document_ids: Enclosures = []
     """Files to enclose with the letter."""
 
@@ -66,8 +65,7 @@ class PrepareLetter(StaffMove):
     missing: list[MissingItem] = Field(default=[], max_length=30)
     due_on: Day | None = None
     severity: Severity = "minor"
-    sure: bool = False
-    """Confirms a due date more than twelve weeks ahead."""
+    sure: Replaced = False
 
 
 class PrepareFromChecklist(StaffMove):
@@ -106,13 +104,8 @@ class SupplementCase(ApplicantRequest, FirmMove):
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     """Text that the firm sends on its own initiative."""
     document_ids: list[str] = Field(default=[], max_length=20)
-    within_area: bool = False
-    """Whether to refuse a property in `answers` that the utility does not serve (`outside_area`).
-
-    One in `values` is always refused.
-    """
-    check_rules: bool = False
-    """Whether to refuse values in `answers` that break a rule between the form's fields."""
+    within_area: Replaced = False
+    check_rules: Replaced = False
 
 
 class CloseUnanswered(StaffMove):

@@ -18,6 +18,7 @@ from services.chassis.messages import (
     Nothing,
     OneLine,
     Query,
+    Replaced,
     firm,
 )
 
@@ -143,8 +144,7 @@ class SubmitCase(FirmMove):
     """Keys of the `CheckView.warnings` that the user has confirmed; any other warning refuses the
     submission. If omitted, warnings are ignored.
     """
-    within_area: bool = False
-    """Whether to refuse a property that the utility does not serve (field error `outside_area`)."""
+    within_area: Replaced = False
 
 
 class WithdrawCase(ApplicantRequest, FirmMove):

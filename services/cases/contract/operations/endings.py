@@ -13,26 +13,22 @@ from services.cases.contract.types.moves import (
     Judgement,
     StaffMove,
 )
-from services.chassis.messages import Lines
+from services.chassis.messages import Lines, Replaced
 from services.chassis.norway import Day
 
 
 class CloseCase(Judgement, ConfirmsObjections):
     """Close a case that needs no further action; this can also acknowledge a notice.
 
-    Unless `sure` is set, raises InvalidRequest listing anything still outstanding.
+    Unless confirmed, raises InvalidRequest listing anything still outstanding.
     """
 
     action = "close"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    sure: bool = False
-    """Confirms closing despite shut-off water, a pending order, a failed open-trench inspection,
-    unfinished work or an unanswered question.
-    """
+    sure: Replaced = False
     accepts: bool = True
     """Whether closing accepts a notice that no work follows. False for one sent by mistake."""
-    check_document: bool = False
-    """Also require `sure` to accept a notice while its `awaits_document` is true."""
+    check_document: Replaced = False
 
 
 class AcceptNotice(Judgement, ConfirmsObjections):
@@ -44,12 +40,9 @@ class AcceptNotice(Judgement, ConfirmsObjections):
     action = "accept_notice"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     """A remark to the firm."""
-    sure: bool = False
-    """Confirms the action despite an unanswered question from the firm, or a meter warning."""
-    check_dispensation: bool = False
-    """Also require `sure` if the form asks for a dispensation, which acceptance does not grant."""
-    check_meters: bool = False
-    """Whether to require `sure` if the case has `meter_warnings`."""
+    sure: Replaced = False
+    check_dispensation: Replaced = False
+    check_meters: Replaced = False
 
 
 class ReopenCase(StaffMove):
@@ -93,15 +86,14 @@ class ReportStart(ApplicantRequest, FirmMove):
 class ExtendCase(StaffMove):
     """Extend the utility's processing deadline and notify the firm.
 
-    Raises LimitPassed, BadExtension, or InvalidRequest for a distant date unless `sure` is set.
+    Raises LimitPassed, BadExtension, or InvalidRequest for a distant date unless confirmed.
     """
 
     action = "extend"
     until: Day
     """New last day; a weekend or holiday moves to the next working day."""
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
-    sure: bool = False
-    """Confirms a date more than twelve weeks after the current deadline."""
+    sure: Replaced = False
     special_circumstances: bool = False
     """Confirms circumstances such as conflicting uses, without which a deemed grant does not move.
 

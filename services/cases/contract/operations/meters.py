@@ -17,7 +17,16 @@ from services.cases.contract.types.meters import (
     MeterSwaps,
     WaitingMeterJobs,
 )
-from services.chassis.messages import Command, Nothing, OneLine, Query, firm, staff
+from services.chassis.messages import (
+    Command,
+    Confirmable,
+    Nothing,
+    OneLine,
+    Query,
+    Replaced,
+    firm,
+    staff,
+)
 from services.chassis.messages.editing import Edit
 from services.chassis.messages.tables import DecimalMark
 from services.chassis.norway import Day, Property
@@ -111,11 +120,11 @@ class ListWaitingMeterJobs(Query[WaitingMeterJobs]):
     access = READERS
 
 
-class ReportMeterWork(Edit[CaseView]):
+class ReportMeterWork(Edit[CaseView], Confirmable):
     """Add what an accepted case's meter work lacks; staff can also correct it.
 
     `meter_work` on the case says which fields can be sent. Raises CaseNotFound, ActionNotOpen,
-    Overtaken, InvalidForm, and InvalidRequest for a doubtful answer, unless confirmed with `sure`.
+    Overtaken, InvalidForm, and InvalidRequest for a doubtful answer, unless confirmed.
     """
 
     access = firm(*FIRM_WRITERS, scope="cases:write") | staff(*EDITOR_ROLES)
@@ -126,7 +135,7 @@ class ReportMeterWork(Edit[CaseView]):
     new_meter_number: Cell | None = None
     new_meter_reading: Reading | None = None
     done_on: Day | None = None
-    sure: bool = False
+    sure: Replaced = False
 
 
 class DismissMeterJob(Command[CaseView]):

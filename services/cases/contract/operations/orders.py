@@ -16,7 +16,7 @@ from services.cases.contract.types.orders import (
     Radius,
     WantedTime,
 )
-from services.chassis.messages import Command, Lines, Query, firm, staff
+from services.chassis.messages import Command, Lines, Query, Replaced, firm, staff
 from services.chassis.norway import Day
 
 
@@ -114,8 +114,7 @@ class CancelOrder(OrderAction):
     action = "cancel"
     by_firm = True
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    sure: bool = False
-    """Confirms cancelling while the water is off; `reason` must say who will turn it on."""
+    sure: Replaced = False
 
 
 class ReportTold(OrderAction):
@@ -146,10 +145,8 @@ class MoveOrder(OrderAction):
     crew: str = Field(default="", max_length=20)
     """Code of the crew; empty picks the first free crew."""
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    sure: bool = False
-    """Confirms a time at night or on a non-working day. Urgent orders do not need it."""
-    check_time: bool = False
-    """Whether moving a turn-on to a later day also needs `sure`."""
+    sure: Replaced = False
+    check_time: Replaced = False
 
 
 class RejectOrder(OrderAction):
@@ -157,8 +154,7 @@ class RejectOrder(OrderAction):
 
     action = "reject"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
-    sure: bool = False
-    """Confirms rejecting while the water is off and no other order will turn it on."""
+    sure: Replaced = False
 
 
 class StartOrder(OrderAction):
@@ -175,9 +171,8 @@ class CompleteOrder(OrderAction):
     """Optional remark for the firm."""
     internal_note: Annotated[str, Field(max_length=2000), Lines] = ""
     """Optional note for colleagues. It is added to the case, and the firm never sees it."""
-    check_time: bool = False
-    """Whether to refuse before the order's window has begun, unless `sure` is set."""
-    sure: bool = False
+    check_time: Replaced = False
+    sure: Replaced = False
 
 
 class ReportFault(OrderAction):

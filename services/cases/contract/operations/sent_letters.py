@@ -9,7 +9,7 @@ from pydantic import Field
 from services.cases.contract.events.deficiencies import LetterExtended
 from services.cases.contract.types.deficiencies import MAX_ITEMS, Enclosures, MissingItem
 from services.cases.contract.types.moves import Judgement, StaffMove
-from services.chassis.messages import Lines, Query, staff
+from services.chassis.messages import Lines, Query, Replaced, staff
 from services.chassis.norway import Day
 
 
@@ -24,8 +24,7 @@ class AddToLetter(StaffMove):
     document_ids: Enclosures = []
     due_on: Day | None = None
     """Last day to answer. By default, new items get at least the case type's answer period."""
-    sure: bool = False
-    """Confirms a due date that is very near or more than twelve weeks ahead."""
+    sure: Replaced = False
 
 
 class PreviewAddition(Query[LetterExtended]):
@@ -57,14 +56,13 @@ class WithdrawLetter(StaffMove):
 class SetAnswerDate(StaffMove):
     """Change the deadline for answering the open deficiency letter.
 
-    Raises DateInThePast, or InvalidRequest for a date more than twelve weeks ahead unless `sure` is
-    set.
+    Raises DateInThePast, or InvalidRequest for a date very near or far ahead, unless confirmed.
     """
 
     action = "set_answer_date"
     due_on: Day
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    sure: bool = False
+    sure: Replaced = False
 
 
 class AcceptSupplement(Judgement):

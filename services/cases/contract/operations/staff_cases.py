@@ -13,7 +13,17 @@ from services.cases.contract.types.moves import StaffMove
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.owners import AppealBody, RepairKind
 from services.cases.contract.types.registration import UnlinkedAppeals
-from services.chassis.messages import Command, Edit, Email, Lines, OneLine, Query, staff
+from services.chassis.messages import (
+    Command,
+    Confirmable,
+    Edit,
+    Email,
+    Lines,
+    OneLine,
+    Query,
+    Replaced,
+    staff,
+)
 from services.chassis.norway import Day, Mobile, Property, postal
 
 PostalAddress = postal.PostalAddress
@@ -96,7 +106,7 @@ class SendAdvanceNotice(Command[CaseView]):
     email: Email | None = None
 
 
-class IssueRepairOrder(Command[CaseView]):
+class IssueRepairOrder(Command[CaseView], Confirmable):
     """Order the repair, or replace the order with one that has a new deadline."""
 
     access = staff("approver")
@@ -105,8 +115,7 @@ class IssueRepairOrder(Command[CaseView]):
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     legal_basis: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     repair_by: Day
-    sure: bool = False
-    """Needed while the owner may still comment."""
+    sure: Replaced = False
     appeal_body: AppealBody | None = None
     """Depends on the legal basis. The default is that of the case type."""
     confirmed_objections: ObjectionIds = []

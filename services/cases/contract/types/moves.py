@@ -10,11 +10,11 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.registration import Registration
-from services.chassis.messages import Command, Message, firm, staff
+from services.chassis.messages import Command, Confirmable, Message, firm, staff
 from services.chassis.messages.access import AccessPolicy
 
 
-class Move(Command[CaseView]):
+class Move(Command[CaseView], Confirmable):
     """Base class of lifecycle actions on a case.
 
     Each has an API route and a form on the case page.
@@ -44,7 +44,7 @@ class ApplicantRequest(Message):
     """Required from staff, and not accepted from a firm."""
 
 
-class OrderAction(Command[OrderView]):
+class OrderAction(Command[OrderView], Confirmable):
     """Base class of actions on a work order. Each has its own API route."""
 
     access = staff()
@@ -80,7 +80,4 @@ class ConfirmsObjections(StaffMove):
     """Base class of staff actions that need a confirmation if the case has `objections`."""
 
     confirmed_objections: ObjectionIds | None = None
-    """The `objection_id` of each objection that the user has confirmed; None skips the check.
-
-    Raises InvalidRequest if the case has any other objection.
-    """
+    """The `objection_id` of each objection that the user has confirmed without being asked."""

@@ -8,7 +8,7 @@ from typing import Any
 from services.cases.case import letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
-    ensure_confirmed,
+    ask_about_objections,
 )
 from services.cases.case.texts import TextsForCase
 from services.cases.catalogue.statutory import statutory_types
@@ -48,16 +48,14 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     """Propose a decision; the firm does not see the proposal.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, ConditionsMissing, and
-    InvalidRequest if a question is unanswered or no other approver is available, unless confirmed
-    with `sure`.
+    InvalidRequest if a question is unanswered or no other approver is available, unless confirmed.
     """
     case, actor = LockedCase.load(work, request.case_id), work.actor
     case.ensure_open("propose_decision", seen=request.seen)
-    ensure_confirmed(case, request.confirmed_objections)
+    ask_about_objections(case)
     case.apply("propose_decision", facts={"outcome": request.outcome})
     approvers = case.eligible_approvers(actor.user_id)
-    case.ensure_no_question(
-        sure=request.sure,
+    case.ask(
         nobody_decides=actor.has("approver") and not approvers,
         approvers_away=case.all_absent(approvers),
     )
@@ -87,7 +85,7 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
 def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
     """Return the decision event that the proposal would produce, with the approver left blank.
 
-    Raises the same errors as `propose_decision`, except those that `sure` overrides.
+    Raises the same errors as `propose_decision`, but asks no questions.
     """
     proposed, case = request.move, LockedCase.load(work, request.move.case_id)
     case.ensure_open("propose_decision", seen=proposed.seen)
@@ -140,19 +138,19 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     """Decide a case as proposed or with the approver's changes; the letter is issued afterwards.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, OwnProposal, CaseChanged, ConditionsMissing,
-    and InvalidRequest if a question is unanswered, unless confirmed with `sure`.
+    and InvalidRequest if a question is unanswered, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("decide", seen=request.seen)
-    ensure_confirmed(case, request.confirmed_objections)
-    case.ensure_no_question(sure=request.sure)
+    ask_about_objections(case)
+    case.ask()
     row = case.row
     decision = _decision(case, request)
     outcome = decision.outcome
     if request.as_proposed and row.proposal:
         ensure_as_proposed(row.proposal, decision)
     ensure_conditions_fit(outcome, decision.all_conditions)
-    if request.check_reasons and row.proposal:
+    if work.checks.apply("reasons") and row.proposal:
         ensure_reasons_fit(row.proposal, decision)
     case.apply("decide", outcome=outcome, facts={"outcome": outcome})
     if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
@@ -178,10 +176,9 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
 def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
     """Return the event that `decide_case` would publish, without saving.
 
-    Raises the same errors, except for an unanswered question and objections.
+    Raises the same errors, but asks no questions.
     """
-    move = request.move.model_copy(update={"sure": True, "confirmed_objections": None})
-    return work.rehearse(lambda: decide_case(move, work), DecisionRecorded)
+    return work.rehearse(lambda: decide_case(request.move, work), DecisionRecorded)
 
 
 def _terms(case: LockedCase, decision: DecisionView | ProposeDecision) -> dict[str, Any]:
@@ -247,13 +244,13 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
 
     A statement is advice: it needs no approval and cannot be appealed. Raises CaseNotFound,
     RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question is unanswered, unless
-    confirmed with `sure`.
+    confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("answer_statement", seen=request.seen)
-    ensure_confirmed(case, request.confirmed_objections)
+    ask_about_objections(case)
     case.apply("answer_statement")
-    case.ensure_no_question(sure=request.sure)
+    case.ask()
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     case.row.interim_due_at = None
     case.row.decision = DecisionView(
@@ -277,7 +274,6 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
 def preview_statement(request: PreviewStatement, work: Work) -> StatementGiven:
     """Return the event that `answer_statement` would publish, without saving.
 
-    Raises the same errors, except for an unanswered question and objections.
+    Raises the same errors, but asks no questions.
     """
-    move = request.move.model_copy(update={"sure": True, "confirmed_objections": None})
-    return work.rehearse(lambda: answer_statement(move, work), StatementGiven)
+    return work.rehearse(lambda: answer_statement(request.move, work), StatementGiven)

@@ -7,7 +7,7 @@ from services.cases.case import completion_letter, on_behalf, records, work_repo
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
-    ensure_confirmed,
+    ask_about_objections,
 )
 from services.cases.case.ordered_document import awaits_document
 from services.cases.contract.errors import BadExtension
@@ -37,7 +37,7 @@ from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import cases, clocks, completion, orders
 from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 from services.chassis.norway import start_of_day
 
 
@@ -45,15 +45,14 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     """Close an answered case, or a notice that needs no answer.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if anything is
-    outstanding, unless confirmed with `sure`.
+    outstanding, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("close", seen=request.seen)
-    ensure_confirmed(case, request.confirmed_objections)
-    if request.confirmed_objections is not None:
+    ask_about_objections(case)
+    if work.checks.apply("survey"):
         ensure_survey_explained(case, request.reason)
-    if not request.sure and (left := _left_open(case, request)):
-        raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
+    _ask_what_is_left(case, request)
     if case.row.status == "received":
         take_if_unassigned(case)
     is_unanswered = case.row.lifecycle == "notice" and case.row.status in BEING_HANDLED
@@ -75,39 +74,36 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     return case.view()
 
 
-def _left_open(case: LockedCase, request: CloseCase) -> list[str]:
-    """Return a warning code for each thing still outstanding on the case, such as shut-off water or
-    a pending order.
-    """
+def _ask_what_is_left(case: LockedCase, request: CloseCase) -> None:
     placed = orders.list_of_case(case.work.session, case.row.id)
-    coming = any(each.status in HOLDS_A_CREW and each.kind != "turn_on" for each in placed)
-    matters = {
-        "water_off": Water(placed).lacks_turn_on_order,
-        "somebody_comes": coming,
-        "not_in_order": needs_reinspection(placed),
-        "work_not_done": case.row.status in APPROVED and case.work_terms is not None,
-        "document_not_sent": request.check_document and request.accepts and awaits_document(case),
-        "question_open": case.has_open_question,
+    left = {
+        "water_off": Water(placed).lacks_turn_on_order and Water(placed).off_since,
+        "somebody_comes": [
+            (each.id, each.starts_at)
+            for each in placed
+            if each.status in HOLDS_A_CREW and each.kind != "turn_on"
+        ],
+        "not_in_order": needs_reinspection(placed) and len(placed),
+        "work_not_done": case.row.status in APPROVED and case.work_terms and case.row.status,
+        "document_not_sent": request.accepts and awaits_document(case),
+        "question_open": case.row.asked_at,
     }
-    return [code for code, is_open in matters.items() if is_open]
+    case.work.checks.ask(*(Question(check, about) for check, about in left.items()))
 
 
 def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     """Acknowledge a notice, which allows the work to start or, if it is done, closes the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question
-    is unanswered or one of the request's `check_` options applies, unless confirmed with `sure`.
+    is unanswered, a meter is in doubt or a dispensation is asked for, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     accept(
         case,
         seen=request.seen,
-        confirmed_objections=request.confirmed_objections,
-        sure=request.sure,
-        doubts={
-            "meter_in_doubt": request.check_meters and bool(about_meters(case)),
-            "dispensation_open": request.check_dispensation
-            and asks_for_dispensation(case.row.form),
+        questions={
+            "meter_in_doubt": work.checks.apply("meter_in_doubt") and about_meters(case),
+            "dispensation_open": asks_for_dispensation(case.row.form),
         },
         reason=request.reason,
     )
@@ -193,13 +189,13 @@ def extend_case(request: ExtendCase, work: Work) -> CaseView:
 
     Later pauses still postpone the new deadline. Raises CaseNotFound, RoleMissing, ActionNotOpen,
     LimitPassed, BadExtension unless the date is later than the current deadline, and InvalidRequest
-    for a date far ahead, unless confirmed with `sure`.
+    for a date far ahead, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.apply("extend", facts={"until": request.until.isoformat(), "reason": request.reason})
     known = case.row.expected_by or work.now
-    if request.until > (known + FAR_AHEAD).date() and not request.sure:
-        raise InvalidRequest(errors=[FieldError(field="until", code="far_ahead")])
+    far = request.until > (known + FAR_AHEAD).date() and request.until
+    work.checks.ask(Question("far_ahead", far, FieldError(field="until", code="far_ahead")))
     rule = case.type.definition.deadline
     ends = clocks.extend(work, case.row, rule, request)
     if ends is None:

@@ -52,6 +52,7 @@ from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
 from services.cases.store import identity, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Refusal
+from services.chassis.messages.questions import Checks
 from services.chassis.norway import end_of_day, start_of_day
 
 YEAR = timedelta(days=365)
@@ -62,11 +63,11 @@ def request_information(request: RequestInformation, work: Work) -> CaseView:
     """Send a deficiency letter; a minor deficiency pauses the deadline and a major one resets it.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, DateInThePast, UnknownTarget, and
-    InvalidRequest for a due date very near or far ahead, unless confirmed with `sure`.
+    InvalidRequest for a due date very near or far ahead, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
-    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on)
     letter, items = deficiency_letters.send(
         case,
         request.missing,
@@ -91,7 +92,7 @@ def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
-    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on)
     deficiency_letters.ensure_targets_exist(case, request.missing)
     if request.missing:
         letter = PreparedLetter(
@@ -128,8 +129,9 @@ def prepare_from_checklist(request: PrepareFromChecklist, work: Work) -> CaseVie
     ]
     deficiency_letters.ensure_room(len(missing))
     terms = draft.model_dump(include={"due_on", "severity"}) if draft else {}
-    extended = PrepareLetter(case_id=request.case_id, missing=missing, sure=True, **terms)
-    return prepare_letter(extended, work)
+    extended = PrepareLetter(case_id=request.case_id, missing=missing, **terms)
+    with work.checking(Checks(open=[])):  # the draft's date was confirmed when it was saved
+        return prepare_letter(extended, work)
 
 
 def send_letter(request: SendLetter, work: Work) -> CaseView:

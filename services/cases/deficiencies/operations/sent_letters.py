@@ -40,7 +40,7 @@ def add_to_letter(request: AddToLetter, work: Work) -> CaseView:
     """
     case, session = LockedCase.load(work, request.case_id), work.session
     case.ensure_open("add_to_letter")
-    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on)
     deficiency_letters.ensure_targets_exist(case, request.missing)
     letter = letters.get_open(session, request.case_id)
     files = deficiency_letters.enclose(case, letter, request.document_ids)
@@ -131,11 +131,11 @@ def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
 
     A later date cancels any warning that the case will be closed. Raises CaseNotFound, RoleMissing,
     ActionNotOpen, DateInThePast, and InvalidRequest for a date very near or far ahead, unless
-    confirmed with `sure`.
+    confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("set_answer_date")
-    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on)
     letter = deficiency_letters.move_due_date(case, request.due_on)
     facts = {"letter": letter.number, "due_at": letter.due_at.isoformat(), "reason": request.reason}
     case.apply("set_answer_date", facts=facts)

@@ -45,7 +45,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     documents.mark_submitted(work, request.case_id, files)
     letter, answered, replaced, outcome = _answer_letter(case, request)
     _ensure_within_area(case, request, answered)
-    if request.check_rules:
+    if work.checks.apply("rules"):
         _ensure_rules_hold(case, request, answered, before)
     facts: dict[str, Any] = {
         "letter": letter,
@@ -88,7 +88,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
 def _ensure_within_area(case: LockedCase, request: SupplementCase, items: list[LetterItem]) -> None:
     """Raise InvalidForm if the reply gives a property that the utility does not serve."""
     name = case.type.property_field
-    asking = {item.id for item in items if item.target == name and request.within_area}
+    asking = {item.id for item in items if item.target == name and case.work.checks.apply("area")}
     paths = [f"values.{name}"] if name in request.values else []
     paths += [
         f"answers.{position}.value"

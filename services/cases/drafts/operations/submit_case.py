@@ -32,12 +32,12 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         case.ensure_version(request.version)
     if row.status == "draft" and case.type.map_fields:  # a layer may have changed since the save
         case.set_form(row.form, row.unfinished)
-    if request.confirmed_warnings is not None:
+    if work.checks.apply("warnings"):
         case.ensure_open("submit")  # errors take priority over warnings
-        answer_warnings.ensure_confirmed(case, request.confirmed_warnings)
+        answer_warnings.ensure_confirmed(case, work.checks.confirmed)
     with work.session.no_autoflush:  # write the row and its twenty indexes once, at the end
         case.apply("submit")
-        if request.within_area:
+        if work.checks.apply("area"):
             _ensure_within_area(case)
         case.set_form(case.type.visible(row.form))
         attached = case.type.attachments(row.form)

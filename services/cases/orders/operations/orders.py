@@ -45,7 +45,7 @@ from services.cases.orders.turn_ons import TurnOn
 from services.cases.store import order_rules, orders
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 
 DEFAULT_PERIOD = timedelta(days=21)
 """The period of bookable days returned when the request gives no end date."""
@@ -205,13 +205,15 @@ def cancel_order(request: CancelOrder, work: Work) -> OrderView:
     """Cancel an order at the firm's request.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and InvalidRequest if the water
-    would stay off, unless the firm confirms with `sure` and states who will turn it on.
+    would stay off, unless the firm confirms and states who will turn it on.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply("cancel", reason=request.reason)
     stays_off = order.leaves_water_off
-    if stays_off and not (request.sure and request.reason):
-        raise InvalidRequest(errors=[FieldError(field="reason", code="who_turns_on")])
+    error = FieldError(field="reason", code="who_turns_on")
+    is_confirmed = work.checks.ask(Question(error.code, stays_off and order.row.id, error))
+    if stays_off and is_confirmed and not request.reason:
+        raise InvalidRequest(errors=[error])
     order.emit(
         OrderCancelled,
         reason=request.reason,

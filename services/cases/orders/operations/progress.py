@@ -30,7 +30,7 @@ from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.turn_ons import TurnOn
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, Question
 
 
 def report_told(request: ReportTold, work: Work) -> OrderView:
@@ -64,7 +64,7 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
     Residents who were notified of the old time must be notified again.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing, NoSuchCrew, NoWorkThatDay, WindowTaken, and
-    InvalidRequest for an unusual time that is not confirmed with `sure`.
+    InvalidRequest for an unusual time that is not confirmed.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
     order.ensure_open("move")
@@ -78,14 +78,13 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
     is_delayed = before is not None and local_day(before.starts_at) < request.wanted.day
     doubts = {
         "odd_time": moved and book.is_unusual(booked.at) and not order.row.urgent,
-        "longer_outage": request.check_time and order.row.kind == "turn_on" and is_delayed,
+        "longer_outage": order.row.kind == "turn_on" and is_delayed,
     }
     errors = [FieldError(field="wanted.date", code=code) for code in doubts if doubts[code]]
-    if errors and not request.sure:
-        raise InvalidRequest(errors=errors)
+    work.checks.ask(*(Question(each.code, request.wanted, each) for each in errors))
     unchanged = status in CONFIRMED and not moved
     order.apply("move", reason=request.reason, status=status if unchanged else None)
-    turn_on.apply("move", sure=request.sure)
+    turn_on.apply("move")
     if unchanged and not request.reason:
         order.emit(OrderProgressed)
         turn_on.emit(is_announced=False)
@@ -105,13 +104,13 @@ def reject_order(request: RejectOrder, work: Work) -> OrderView:
     """Reject an order and notify the firm of the reason.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing, and InvalidRequest if the water would stay
-    off, unless confirmed with `sure`.
+    off, unless confirmed.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply("reject", reason=request.reason)
     stays_off = order.leaves_water_off
-    if stays_off and not request.sure:
-        raise InvalidRequest(errors=[FieldError(field="reason", code="water_stays_off")])
+    error = FieldError(field="reason", code="water_stays_off")
+    work.checks.ask(Question(error.code, stays_off and order.row.id, error))
     order.emit(OrderRejected, reason=request.reason, turn_on_missing=stays_off)
     order.cancel_needless_turn_on(request.reason)
     return order.view()
@@ -128,14 +127,14 @@ def complete_order(request: CompleteOrder, work: Work) -> OrderView:
     The firm is also warned if the water is off with no turn-on order. A turn-on cannot be done
     while its shut-off is not.
 
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, and with `check_time` InvalidRequest before
-    the order's window, unless confirmed with `sure`.
+    Raises OrderNotFound, ActionNotOpen, RoleMissing, and InvalidRequest before the order's window,
+    unless confirmed.
     """
-    if request.check_time and not request.sure:
+    if work.checks.apply("before_window"):
         order = LockedOrder.load(work, request.order_id, seen=request.seen)
         order.ensure_open("complete")
-        if order.row.starts_at and work.now < order.row.starts_at:
-            raise InvalidRequest(errors=[FieldError(field="sure", code="before_window")])
+        starts_at = order.row.starts_at
+        work.checks.ask(Question("before_window", starts_at and work.now < starts_at and starts_at))
     return _progress(request, work, request.reason, request.internal_note)
 
 

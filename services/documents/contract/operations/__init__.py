@@ -6,7 +6,17 @@ from typing import Annotated, Any, ClassVar, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import PUBLIC, Command, Lines, OneLine, Query, firm, staff
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Confirmable,
+    Lines,
+    OneLine,
+    Query,
+    Replaced,
+    firm,
+    staff,
+)
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -365,7 +375,7 @@ class ListLegalBases(Query[LegalBases]):
     access = staff()
 
 
-class ShieldDocument(Command[DocumentView], Shield):
+class ShieldDocument(Command[DocumentView], Shield, Confirmable):
     """Shield a document on a legal basis, or replace its shielding.
 
     Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis or an end date in
@@ -380,8 +390,7 @@ class ShieldDocument(Command[DocumentView], Shield):
 
     None hides them all. They become visible again with the file.
     """
-    sure: bool = False
-    """Confirms hiding a document from a firm that already has it. Not needed for scope `public`."""
+    sure: Replaced = False
     with_letters: bool | None = Field(
         default=None,
         description="Deprecated: use `letters` and `sure`. False hides no letter, and either "

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import Question
 from services.documents.catalogue import legal_bases
 from services.documents.contract.operations import (
     LiftShielding,
@@ -41,15 +41,14 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
     """Shield a document and the documents that reveal it, or update its shielding.
 
     Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis, a past end date,
-    or a document already sent to the firm unless `sure` is set.
+    or a document already sent to the firm unless confirmed.
     """
     document = LockedDocument.load(work, request.document_id)
     document.ensure_accepted()
     legal_bases.ensure_offered(request.basis, "basis")
     ensure_not_past(request.ends_on, work.now, "ends_on")
-    is_confirmed = request.sure or request.with_letters is not None
-    if request.scope == "party" and document.was_sent_to_firm and not is_confirmed:
-        raise InvalidRequest(errors=[FieldError(field="sure", code="sent_to_firm")])
+    is_known = request.scope == "party" and document.was_sent_to_firm
+    work.checks.ask(Question("sent_to_firm", is_known and request.document_id))
     shield = Shield(**request.model_dump(include=set(Shield.model_fields)))
     chosen = [] if request.letters is None and request.with_letters is False else request.letters
     letter_shielding.shield_with_letters(document, shield, chosen)

@@ -6,22 +6,22 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Lines, staff
+from services.chassis.messages import Command, Confirmable, Lines, Replaced, staff
 from services.notify.contract.types.incidents import ClosedIncidents, IncidentCause, IncidentRow
 
 
-class ResolveIncident(Command[IncidentRow]):
+class ResolveIncident(Command[IncidentRow], Confirmable):
     """Close an incident, recording its cause and what was done.
 
     `water` is required if the water was shut off and has not been turned on again. With
-    `check_water`, it is also required if only the report or a public notice says that it is off.
+    `confirmed`, it is also required if only the report or a public notice says that it is off.
     """
 
     access = staff("duty_officer")
 
     reference: str
     water: Literal["on", "stays_off"] | None = None
-    check_water: bool = False
+    check_water: Replaced = False
     cause: IncidentCause = "unknown"
     note: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 

@@ -66,7 +66,9 @@ def _settle_water(incident: LockedIncident, request: ResolveIncident) -> None:
         incident.note("turn_on")
     elif request.water == "stays_off":
         incident.note("leave_off")
-    elif source == "log" or (request.check_water and request.cause != "false_report"):
+    elif source == "log" or (
+        incident.work.checks.apply("water_reported_off") and request.cause != "false_report"
+    ):
         raise InvalidRequest(errors=[FieldError(field="water", code="water_still_off")])
 
 

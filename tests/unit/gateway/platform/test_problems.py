@@ -68,7 +68,7 @@ def test_size_limit_is_given_in_megabytes() -> None:
 def test_a_field_error_says_what_to_do() -> None:
     errors = [FieldError(field="values.depth", code="too_low", facts={"minimum": 1})]
     problem = problem_of(RemoteRefusal("InvalidForm", "invalid", errors=errors), "en", "")
-    assert vars(problem.errors[0]) == {
+    assert problem.document()["errors"][0] == {
         "field": "values.depth",
         "code": "too_low",
         "message": "The number must be at least 1.",

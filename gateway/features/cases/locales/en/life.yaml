@@ -83,8 +83,6 @@ catalogue:
   class:
     appeal: Appeal
 life:
-  accept_anyway: Accept the notice anyway
-  close_anyway: Close the case anyway
   sure: The time is correct
   received: Received
   complete: Deadline counted from

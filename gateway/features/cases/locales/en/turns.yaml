@@ -10,7 +10,6 @@ next:
     accept_supplement: The applicant has replied. Read the replies and accept them, or ask again.
     decide: "The proposal is waiting for you: make the decision or send it back."
 decision:
-  anyway: Propose the decision anyway
   news_since: The applicant has submitted something new since the proposal was written.
   see_messages: View messages
   returned: '{name} sent the proposal back'
@@ -28,7 +27,6 @@ dialogue:
 question:
   open: Unanswered question
   for_firm: We have asked you a question. Reply under Messages.
-  leave: Continue without answering the question
   asked: The firm has asked a question and is waiting for an answer.
   read: Read and reply
   settle: No reply needed

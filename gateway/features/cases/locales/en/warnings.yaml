@@ -6,7 +6,7 @@ field:
   meter_same: "The old and the new meter have the same number. Check the numbers."
   flat_in_house: The address has flat {value}, but the building is given as a detached house. Choose the right kind of building.
   planned_date_passed: "The date has passed. Check the day and the year."
-  meter_in_doubt: "The meter details need checking. Open the case to see why."
+  meter_in_doubt: The meter details need checking. The warnings on the case say why.
   far_away: The coordinates are {value} km away. Check the numbers and the UTM zone.
   off_property: The route is {value} m from the property. Check that it is drawn in the right place.
 warning:

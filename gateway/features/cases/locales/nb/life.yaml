@@ -83,8 +83,6 @@ catalogue:
   class:
     appeal: Klage
 life:
-  accept_anyway: Ta til etterretning likevel
-  close_anyway: Avslutt saken likevel
   sure: Tiden er riktig
   received: Mottatt
   complete: Fristen regnes fra

@@ -10,7 +10,6 @@ next:
     accept_supplement: Søkeren har svart. Les svarene og godta dem, eller spør på nytt.
     decide: 'Forslaget venter på deg: fatt vedtak, eller send det tilbake.'
 decision:
-  anyway: Foreslå vedtaket likevel
   news_since: Søkeren har sendt noe nytt etter at forslaget ble skrevet.
   see_messages: Se meldingene
   returned: '{name} sendte forslaget tilbake'
@@ -28,7 +27,6 @@ dialogue:
 question:
   open: Ubesvart spørsmål
   for_firm: Vi har spurt dere om noe. Svar under Meldinger.
-  leave: Gå videre uten å svare på spørsmålet
   asked: Foretaket har stilt et spørsmål, og venter på svar.
   read: Les og svar
   settle: Trenger ikke svar

@@ -6,7 +6,7 @@ field:
   meter_same: "Gammel og ny måler har samme nummer. Sjekk numrene."
   flat_in_house: Adressen har leilighet {value}, men bygget er oppgitt som enebolig. Velg riktig bygningstype.
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
-  meter_in_doubt: "Opplysningene om måleren må sjekkes. Åpne saken for å se hvorfor."
+  meter_in_doubt: Opplysningene om måleren må sjekkes. Merknadene på saken viser hvorfor.
   far_away: Koordinatene ligger {value} km unna. Sjekk tallene og UTM-sonen.
   off_property: Traseen ligger {value} m fra eiendommen. Sjekk at den er tegnet på rett sted.
 warning:

@@ -83,8 +83,6 @@ catalogue:
   class:
     appeal: Klage
 life:
-  accept_anyway: Ta til etterretning likevel
-  close_anyway: Avslutt saka likevel
   sure: Tida er rett
   received: Motteken
   complete: Fristen blir rekna frå

@@ -10,7 +10,6 @@ next:
     accept_supplement: Søkjaren har svart. Les svara og godta dei, eller spør på nytt.
     decide: 'Forslaget ventar på deg: gjer vedtak, eller send det tilbake.'
 decision:
-  anyway: Foreslå vedtaket likevel
   news_since: Søkjaren har sendt noko nytt etter at forslaget vart skrive.
   see_messages: Sjå meldingane
   returned: '{name} sende forslaget tilbake'
@@ -28,7 +27,6 @@ dialogue:
 question:
   open: Spørsmål utan svar
   for_firm: Vi har spurt dykk om noko. Svar under Meldingar.
-  leave: Gå vidare utan å svare på spørsmålet
   asked: Føretaket har stilt eit spørsmål, og ventar på svar.
   read: Les og svar
   settle: Treng ikkje svar

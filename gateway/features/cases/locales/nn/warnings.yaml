@@ -6,7 +6,7 @@ field:
   meter_same: "Gammal og ny målar har same nummer. Sjekk numra."
   flat_in_house: Adressa har leilegheit {value}, men bygget er oppgitt som einebustad. Vel rett bygningstype.
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
-  meter_in_doubt: "Opplysningane om målaren må sjekkast. Opne saka for å sjå kvifor."
+  meter_in_doubt: Opplysningane om målaren må sjekkast. Merknadene på saka viser kvifor.
   far_away: Koordinatane ligg {value} km unna. Sjekk tala og UTM-sona.
   off_property: Traseen ligg {value} m frå eigedomen. Sjekk at han er teikna på rett stad.
 warning:

@@ -9,9 +9,6 @@ journal:
   redact_title_help: Its recipient may see the file name too.
   shown_instead: 'The firms see instead:'
   text_left: View the text that remains in the file
-  sure_yes: Yes, remove the firm's access
-  sure: If you hide it from firms
-  firm_has_it: The firm has received this document. If you hide it from firms, they can no longer open it.
   add: Add a document
   put: Add to case
   cancel: Cancel
@@ -86,4 +83,4 @@ refusal:
   NotShielded: The document is not restricted.
   NothingToFollowUp: The document is not waiting to be followed up.
 field:
-  sent_to_firm: The firm has received the document. Tick the box to restrict it anyway.
+  sent_to_firm: The firm has received the document, and can no longer open it if you hide it. Tick the box to hide it anyway.

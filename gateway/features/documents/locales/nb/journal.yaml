@@ -9,9 +9,6 @@ journal:
   redact_title_help: Den som får utgaven, kan også se filnavnet.
   shown_instead: 'Foretakene ser i stedet:'
   text_left: Se hvilken tekst som er igjen i filen
-  sure_yes: Ja, ta det fra foretaket
-  sure: Hvis du skjermer for foretakene
-  firm_has_it: Foretaket har fått dette dokumentet. Skjermer du det for foretakene, kan de ikke åpne det lenger.
   add: Legg til dokument
   put: Legg i saken
   cancel: Avbryt
@@ -86,4 +83,4 @@ refusal:
   NotShielded: Dokumentet er ikke skjermet.
   NothingToFollowUp: Dokumentet venter ikke på oppfølging.
 field:
-  sent_to_firm: Foretaket har fått dokumentet. Kryss av for at det skal skjermes likevel.
+  sent_to_firm: Foretaket har fått dokumentet, og kan ikke åpne det lenger hvis du skjermer det. Kryss av for å skjerme det likevel.

@@ -9,9 +9,6 @@ journal:
   redact_title_help: Den som får utgåva, kan òg sjå filnamnet.
   shown_instead: 'Føretaka ser i staden:'
   text_left: Sjå kva tekst som er att i fila
-  sure_yes: Ja, ta det frå føretaket
-  sure: Dersom du skjermar for føretaka
-  firm_has_it: Føretaket har fått dette dokumentet. Skjermar du det for føretaka, kan dei ikkje opne det lenger.
   add: Legg til dokument
   put: Legg i saka
   cancel: Avbryt
@@ -86,4 +83,4 @@ refusal:
   NotShielded: Dokumentet er ikkje skjerma.
   NothingToFollowUp: Dokumentet ventar ikkje på oppfølging.
 field:
-  sent_to_firm: Føretaket har fått dokumentet. Kryss av for at det skal skjermast likevel.
+  sent_to_firm: Føretaket har fått dokumentet, og kan ikkje opne det lenger om du skjermar det. Kryss av for å skjerme det likevel.

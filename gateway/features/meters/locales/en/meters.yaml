@@ -57,7 +57,6 @@ meters:
   correct_work_help: If the job has a line for billing, it is reversed and replaced. Any completion letter is written again.
   save_work: Save
   dismiss: Not for billing
-  sure: Yes, it is correct
   fact:
     imported: Imported
     corrected: Corrected

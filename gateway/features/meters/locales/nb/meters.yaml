@@ -57,7 +57,6 @@ meters:
   correct_work_help: Har jobben fått en linje til fakturering, blir den angret og erstattet. Har saken et ferdigbrev, blir det skrevet på nytt.
   save_work: Lagre
   dismiss: Skal ikke til fakturering
-  sure: Ja, det stemmer
   fact:
     imported: Importert
     corrected: Rettet

@@ -57,7 +57,6 @@ meters:
   correct_work_help: Har jobben fått ei linje til fakturering, blir ho angra og erstatta. Har saka eit ferdigbrev, blir det skrive på nytt.
   save_work: Lagre
   dismiss: Skal ikkje til fakturering
-  sure: Ja, det stemmer
   fact:
     imported: Importert
     corrected: Retta

@@ -61,8 +61,6 @@ orders:
   register_turn_on: Register a turn-on
   urgent_turn_on: "To turn the water back on at one of these places, open its shut-off:"
   water_off_help: No time is set for turning it back on. Arrange this with the firm.
-  reject_anyway: Reject anyway
-  complete_anyway: The work was done early
   turn_on_follows: The turn-on is confirmed and moved with the shut-off. If it is still waiting afterwards, open it.
   no_crew: No crew
   day_off: Non-working day
@@ -114,7 +112,6 @@ orders:
   again: Order again
   told_wrong_time: Those affected were given the wrong time. Notify them again.
   new_time_untold: Those affected have not been notified of the new time.
-  cancel_anyway: Cancel anyway
   urgent_sent: The duty officer has been alerted and will call you. If you do not get a call soon, call {phone}.
   save: Save
   status:

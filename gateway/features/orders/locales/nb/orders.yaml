@@ -61,8 +61,6 @@ orders:
   register_turn_on: Registrer påsetting
   urgent_turn_on: "Skal vannet på igjen et av disse stedene, registrerer du det på stengingen:"
   water_off_help: Det er ikke avtalt når det skal på igjen. Avtal det med foretaket.
-  reject_anyway: Avvis likevel
-  complete_anyway: Arbeidet er utført før tiden
   turn_on_follows: Påsettingen bekreftes og flyttes sammen med stengingen. Står den fortsatt og venter etterpå, må du åpne den.
   no_crew: Uten lag
   day_off: Fri
@@ -114,7 +112,6 @@ orders:
   again: Bestill på nytt
   told_wrong_time: De berørte har fått feil tid. Varsle dem på nytt.
   new_time_untold: Berørte er ikke varslet om den nye tiden.
-  cancel_anyway: Avbestill likevel
   urgent_sent: 'Vakten er varslet og ringer dere. Hører dere ikke noe snart, ring {phone}.'
   save: Lagre
   status:

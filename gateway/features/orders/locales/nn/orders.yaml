@@ -61,8 +61,6 @@ orders:
   register_turn_on: Registrer påsetjing
   urgent_turn_on: "Skal vatnet på att på ein av desse stadene, registrerer du det på stenginga:"
   water_off_help: Det er ikkje avtalt når det skal på att. Avtal det med føretaket.
-  reject_anyway: Avvis likevel
-  complete_anyway: Arbeidet er utført før tida
   turn_on_follows: Påsetjinga blir stadfesta og flytta saman med stenginga. Står ho framleis og ventar etterpå, må du opne henne.
   no_crew: Utan lag
   day_off: Fri
@@ -114,7 +112,6 @@ orders:
   again: Bestill på nytt
   told_wrong_time: Dei det gjeld har fått feil tid. Varsle dei på nytt.
   new_time_untold: Dei det gjeld er ikkje varsla om den nye tida.
-  cancel_anyway: Avbestill likevel
   urgent_sent: 'Vakta er varsla og ringjer dykk. Høyrer de ikkje noko snart, ring {phone}.'
   save: Lagre
   status:

@@ -20,8 +20,6 @@ repair:
   text: What must be done, and why?
   legal_basis: Legal basis
   repair_by: Deadline for the repair
-  early: The deadline for comments has not passed
-  early_reason: The owner has commented, or the case cannot wait
   send_order: Issue the order
   list: Repair orders
   list_ended: Ended repair orders

@@ -20,8 +20,6 @@ repair:
   text: Hva skal gjøres, og hvorfor?
   legal_basis: Hjemmel
   repair_by: Frist for utbedring
-  early: Fristen for å uttale seg er ikke ute
-  early_reason: Eieren har uttalt seg, eller saken kan ikke vente
   send_order: Gi pålegg
   list: Pålegg
   list_ended: Avsluttede pålegg

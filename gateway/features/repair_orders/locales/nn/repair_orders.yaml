@@ -20,8 +20,6 @@ repair:
   text: Kva skal gjerast, og kvifor?
   legal_basis: Heimel
   repair_by: Frist for utbetring
-  early: Fristen for å uttale seg er ikkje ute
-  early_reason: Eigaren har uttalt seg, eller saka kan ikkje vente
   send_order: Gi pålegg
   list: Pålegg
   list_ended: Avslutta pålegg

@@ -54,7 +54,7 @@ field:
   tick_letters: Tick at least one letter.
   sent_on_range: Choose a day from when the letter in case {number} was written up to today.
   deadline_range: Choose a day from tomorrow to three years ahead.
-  owner_may_comment: The owner may still comment. Wait, or tick the box.
+  owner_may_comment: The deadline for comments has not passed. Wait, or tick the box if the owner has commented or the case cannot wait.
   property_not_found: We did not find one single property. Choose an address from the list, or enter the cadastral number.
 timeline:
   register: Registered by the utility

@@ -54,7 +54,7 @@ field:
   tick_letters: Kryss av for minst ett brev.
   sent_on_range: Velg en dag fra brevet i sak {number} ble skrevet, til og med i dag.
   deadline_range: Velg en dag fra i morgen til tre år fram.
-  owner_may_comment: Eieren kan fortsatt uttale seg. Vent, eller kryss av.
+  owner_may_comment: Fristen for å uttale seg er ikke ute. Vent, eller kryss av hvis eieren har uttalt seg eller saken ikke kan vente.
   property_not_found: Vi fant ikke én bestemt eiendom. Velg en adresse fra listen, eller skriv gårds- og bruksnummer.
 timeline:
   register: Registrert av vannverket

@@ -54,7 +54,7 @@ field:
   tick_letters: Kryss av for minst eitt brev.
   sent_on_range: Vel ein dag frå brevet i sak {number} vart skrive, til og med i dag.
   deadline_range: Vel ein dag frå i morgon til tre år fram.
-  owner_may_comment: Eigaren kan framleis uttale seg. Vent, eller kryss av.
+  owner_may_comment: Fristen for å uttale seg er ikkje ute. Vent, eller kryss av om eigaren har uttalt seg eller saka ikkje kan vente.
   property_not_found: Vi fann ikkje éin bestemt eigedom. Vel ei adresse frå lista, eller skriv gards- og bruksnummer.
 timeline:
   register: Registrert av vassverket

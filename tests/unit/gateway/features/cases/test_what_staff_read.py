@@ -10,14 +10,12 @@ import pytest
 from httpx import AsyncClient
 
 from services.cases.contract.operations.decisions import ProposeDecision
-from services.cases.contract.operations.endings import ExtendCase
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.case import CasePage, TimelineEntry
 from services.cases.contract.types.deficiencies import MissingItem, PreparedLetter
 from services.cases.contract.types.parties import PersonRef
 from services.chassis import clock
-from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
 from services.chassis.norway import end_of_day
 from services.identity.catalogue.trades import with_titles
@@ -124,19 +122,6 @@ async def test_draft_letter_is_shown_on_its_case(staff_client: AsyncClient, bus:
     show_case(bus, actions=[ActionView(name="request_information", enabled=True)], prepared=begun)
     page = (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     assert " – utkast lagret " in page
-
-
-async def test_distant_date_is_sent_after_confirmation(staff_client: AsyncClient, bus: Bus) -> None:
-    bus.open_session("staff", SIGRID, "operator")
-    show_case(bus, actions=[ActionView(name="extend", enabled=True)])
-    wrong = InvalidRequest(errors=[FieldError(field="until", code="far_ahead")])
-    bus.answer(ExtendCase, wrong)
-    typed = {"until": "2031-06-01", "reason": "Vi venter på måling"}
-    page = await staff_client.post("/saker/case-1/forleng", data=typed, headers=SIGNED)
-    assert "mer enn tolv uker fram i tid" in page.text
-    assert 'name="sure"' in page.text
-    await staff_client.post("/saker/case-1/forleng", data={**typed, "sure": "yes"}, headers=SIGNED)
-    assert [requested.request.sure for requested in bus.of(ExtendCase)] == [False, True]
 
 
 def firm(**own: Any) -> FirmView:

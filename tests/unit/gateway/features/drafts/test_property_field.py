@@ -194,7 +194,7 @@ async def test_property_in_another_municipality_is_refused(client: AsyncClient, 
     assert "som vi ikke dekker (kommunenummer 0301)" in page.partition("data-focus")[2]
     assert "fyll ut dette senere" not in page
     await client.post("/saker/case-1/send-inn", headers=by_cookie("kari"))
-    assert bus.of(SubmitCase)[-1].request.within_area
+    assert bus.of(SubmitCase)[-1].request.confirmed == []
 
 
 async def test_missing_cells_are_named_with_an_instruction(client: AsyncClient, bus: Bus) -> None:

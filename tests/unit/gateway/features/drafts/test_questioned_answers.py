@@ -61,7 +61,7 @@ async def test_summary_repeats_the_warning_and_always_opts_in(
     assert 'name="confirmed_warnings" value="passed"' in summary.text
 
     await client.post("/saker/case-1/send-inn", data={"version": "1"}, headers=HEADERS)
-    assert bus.of(SubmitCase)[-1].request.confirmed_warnings == []
+    assert bus.of(SubmitCase)[-1].request.confirmed == []
 
 
 @pytest.mark.parametrize(("prefilled", "noted"), [("start", True), ("elsewhere", False)])

@@ -18,7 +18,6 @@ from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.orders import OrderRules, Orders, OrderView
 from services.cases.contract.types.zones import Zones
 from services.chassis import clock
-from services.chassis.messages import FieldError, InvalidRequest
 from services.identity.contract.operations.firms import GetContact
 from services.identity.contract.types.firms import FirmContact
 from services.notify.contract.operations.public_notices import ListPublicNotices
@@ -111,18 +110,6 @@ async def test_crew_sends_an_internal_note_with_done(staff_client: AsyncClient, 
     assert f">{long}</textarea>" in refused.text
     await staff_client.post(address, data={"internal_note": "Treg ventil"}, headers=ZONE)
     assert [each.request.internal_note for each in bus.of(CompleteOrder)] == ["Treg ventil"]
-
-
-async def test_early_completion_asks_for_confirmation(staff_client: AsyncClient, bus: Bus) -> None:
-    bus.answer(GetOrder, order(actions=[ActionView(name="complete", enabled=True)]))
-    bus.answer(
-        CompleteOrder, InvalidRequest(errors=[FieldError(field="sure", code="before_window")])
-    )
-    refused = await staff_client.post("/bestillinger/B-1/complete", data={}, headers=ZONE)
-    assert 'name="sure"' in refused.text
-    await staff_client.post("/bestillinger/B-1/complete", data={"sure": "yes"}, headers=ZONE)
-    sent = [(each.request.check_time, each.request.sure) for each in bus.of(CompleteOrder)]
-    assert sent == [(True, False), (True, True)]
 
 
 async def test_at_most_500_orders_are_fetched(app, bus):

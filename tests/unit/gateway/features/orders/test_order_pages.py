@@ -15,7 +15,6 @@ from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.operations.orders import (
-    CancelOrder,
     ChangeOrder,
     GetOrder,
     ListOrderDays,
@@ -218,10 +217,6 @@ async def test_shut_off_without_a_turn_on_is_flagged_and_listed_first(
     output, headers = {"reason": "Frost"}, by_cookie("zone")
     page = (await staff_client.post("/bestillinger/B-1/reject", data=output, headers=headers)).text
     assert "Vannet er stengt her" in page
-    assert "Avvis likevel" in page
-    output["sure"] = "yes"
-    await staff_client.post("/bestillinger/B-1/reject", data=output, headers=headers)
-    assert [asked.request.sure for asked in bus.of(RejectOrder)] == [False, True]
 
     bus.answer(ListZones, Zones(items=[]))
     bus.answer(GetCalendar, Calendar(items=[]))
@@ -233,22 +228,6 @@ async def test_shut_off_without_a_turn_on_is_flagged_and_listed_first(
     bus.answer(ListOrders, lambda asked: Orders(items=[] if asked.water_off else [timeless]))
     week = (await staff_client.get("/bestillinger", headers=headers)).text
     assert week.count("Sted soon") == 1
-
-
-async def test_cancelling_a_turn_on_needs_confirmation(client: AsyncClient, bus: Bus) -> None:
-    bus.open_session("kari", KARI)
-    on = order(kind="turn_on", actions=[ActionView(name="cancel", enabled=True)])
-    bus.answer(GetOrder, on)
-    show_case(bus)
-    requested = FieldError(field="reason", code="who_turns_on")
-    bus.answer(CancelOrder, InvalidRequest(errors=[requested]))
-    fields, headers = {"reason": ""}, by_cookie("kari")
-    page = (await client.post("/bestillinger/B-1/cancel", data=fields, headers=headers)).text
-    assert "Vannet er stengt. Hvem setter det på?" in page
-    assert 'name="sure"' in page
-    fields = {"reason": "Sonen", "sure": "yes"}
-    await client.post("/bestillinger/B-1/cancel", data=fields, headers=headers)
-    assert [each.request.sure for each in bus.of(CancelOrder)] == [False, True]
 
 
 async def test_firm_and_crew_see_that_others_were_notified_of_the_old_time(

@@ -111,7 +111,7 @@ async def test_one_post_saves_and_submits_with_every_check(client: AsyncClient, 
     assert answer.headers["location"] == "/saker/case-1/kvittering"
     [saved], [submitted] = bus.of(SaveForm), bus.of(SubmitCase)
     assert not RAIN_GARDEN.find_problems(RAIN_GARDEN.normalise(saved.request.values))
-    assert (submitted.request.within_area, submitted.request.confirmed_warnings) == (True, [])
+    assert submitted.request.confirmed == []
 
 
 async def test_the_wizard_gets_what_was_typed(client: AsyncClient, bus: Bus) -> None:

@@ -62,6 +62,7 @@ nav:
       - The case queue: behaviour/queue.md
       - Staff case page: behaviour/case-page.md
       - Objections: behaviour/objections.md
+      - Conflicts and questions: behaviour/conflicts.md
       - Standard texts: behaviour/standard-texts.md
       - Messages: behaviour/messages.md
       - Paper cases: paper-cases.md

@@ -62,6 +62,8 @@ class Problem:
     request_id: str = ""
     retry_after: int | None = None
     language: Language = "nb"
+    changes: list[str] = field(default_factory=list)
+    """What has happened since an outdated page was loaded."""
 
     @property
     def headers(self) -> dict[str, str]:
@@ -98,12 +100,19 @@ class Problem:
 
 
 _EXACT_SECONDS = 120
+_LOG_TEXTS = {
+    "case": "timeline.",
+    "order": "timeline.order_",
+    "incident": "incident.did.",
+    "notice": "change.notice_",
+}
 
 
 def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
     """Convert any exception to a problem. An unknown exception becomes InternalFault."""
     refusal = _as_refusal(failure)
     status, cause = status_of(refusal), _blocking_reason(refusal, language)
+    changes = refusal.facts.get("changes", []) if refusal.code == "Outdated" else []
     return Problem(
         code=refusal.code,
         status=status,
@@ -114,7 +123,15 @@ def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
         request_id=trace,
         retry_after=refusal.retry_after or DEFAULT_RETRY_AFTER.get(status),
         language=language,
+        changes=[_change(each, language) for each in changes],
     )
+
+
+def _change(change: dict[str, str], language: Language) -> str:
+    what = _text_or_empty(_LOG_TEXTS[change["subject"]] + change["action"], language, {})
+    when = show_datetime(datetime.fromisoformat(change["at"]), language)
+    parts = (what or texts().text("change.other", language), change["by"], when)
+    return " · ".join(filter(None, parts))
 
 
 def _blocking_reason(refusal: Refusal | RemoteRefusal, language: Language) -> str:
@@ -230,7 +247,7 @@ def _field(error: FieldError, language: Language) -> FieldProblem:
         or _text_or_empty(f"field.{error.code}", language, facts)
         or texts().text("field.other", language)
     )
-    return FieldProblem(error.field, error.code, message, error.facts.get("question", ""))
+    return FieldProblem(error.field, error.code, message, error.facts.get("fingerprint", ""))
 
 
 def why_rejected(filename: str, reason: str | None, language: Language) -> str:

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import hashlib
 import inspect
+import re
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import wraps
+from http import HTTPStatus
 from typing import Any, TypeVar
 
 from fastapi import Request, Response
+from markupsafe import escape
 from pydantic import BaseModel, ValidationError
 from starlette.datastructures import FormData, UploadFile
 
@@ -28,6 +31,7 @@ from services.chassis.messages import (
     FieldError,
     InvalidRequest,
     Refusal,
+    Versioned,
 )
 from services.chassis.messages import Request as ServiceRequest
 from services.chassis.norway import AmbiguousNumber, parse_number
@@ -41,9 +45,12 @@ SECRETS = (*PASSWORDS, "code", "csrf", KEY)
 FAILURES = (CallFailed, Refusal, StoreFailed)
 """The exceptions after which a form is redisplayed with the user's input."""
 _REFUSED = "refused_form"
-_PER_TRY = (FIELD, "waited")
+_PER_TRY = (FIELD, "waited", "version_token")
 """Fields that differ between two tries at sending the same form."""
 _CARRIED_OUT = "carried_out"
+_CODE = re.compile(r"([a-z0-9/][!-~]*)?")
+"""An id, a choice or a date, and not something that a user has written."""
+_LISTS_OF_CODES = ("untouched", "confirmed", "confirmed_objections", "version_token", "whose")
 
 Model = TypeVar("Model", bound=BaseModel)
 Reply = TypeVar("Reply", bound=BaseModel)
@@ -110,9 +117,16 @@ class PostedForm:
         """Return the content of a field's first file; empty if there is none."""
         return b"".join([await file.read() for file in self.files(name)[:1]])
 
-    def confirmed(self) -> list[str]:
-        """Return the fingerprints of the questions that the user has confirmed."""
-        return self.text("confirmed").split()
+    def request(self, operation: type[Model], values: Mapping[str, Any]) -> Model:
+        """Validate a request, with the form's version and confirmed questions if it takes them."""
+        checks: dict[str, Any] = {}
+        if issubclass(operation, Versioned):
+            checks["version_token"] = self.text("version_token") or None
+        elif issubclass(operation, Edit):
+            checks["seen"] = self.data.get("seen")
+        if issubclass(operation, Confirmable):
+            checks["confirmed"] = self.text("confirmed").split()
+        return validate(operation, {**checks, **values})
 
     def names(self) -> list[str]:
         """Return the names of all posted fields."""
@@ -138,6 +152,14 @@ class RefusedForm:
     name: str
     """The last segment of the form's action URL, which identifies the form on its page."""
 
+    def missing_from(self, page: str) -> list[str]:
+        """Return the typed texts that a page lacks, because a conflict has removed their form."""
+        if self.problem.status != HTTPStatus.CONFLICT:
+            return []
+        skipped = {*_LISTS_OF_CODES, *str(self.typed.get("untouched", "")).split()}
+        values = [x for name, x in self.typed.items() if name not in skipped and isinstance(x, str)]
+        return [x for x in values if not _CODE.fullmatch(x) and escape(x.strip()) not in page]
+
 
 async def read_form(request: Request) -> PostedForm:
     """Return the request's form, which is empty if none was posted."""
@@ -149,17 +171,11 @@ async def submit(
 ) -> Reply:
     """Validate a form's values and call a service. Submitting the same form twice is idempotent.
 
-    For an `Edit` request, the form's `seen` field (the version that the user edited) is passed on
-    to detect concurrent changes, and likewise `confirmed` for a `Confirmable` one. Raises
-    InvalidRequest or CallFailed.
+    Raises InvalidRequest or CallFailed.
     """
     form = await read_form(request)
-    if issubclass(operation, Edit):
-        values = {"seen": form.data.get("seen"), **values}
-    if issubclass(operation, Confirmable):
-        values = {"confirmed": form.confirmed(), **values}
     request.scope[_CARRIED_OUT] = False
-    reply = await with_idempotency_key(caller, form).call(validate(operation, values))
+    reply = await with_idempotency_key(caller, form).call(form.request(operation, values))
     request.scope[_CARRIED_OUT] = issubclass(operation, Command)
     return reply
 

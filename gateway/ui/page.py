@@ -21,7 +21,7 @@ from gateway.ui.on_call import on_call_now
 from gateway.ui.releases import unread_releases
 from gateway.ui.rendering import render
 from gateway.ui.site_context import SiteContextCache
-from gateway.ui.summaries import with_field_labels
+from gateway.ui.summaries import with_field_labels, with_questions
 from services.chassis.ids import new_id
 from services.identity.contract.types.login import OpenedSession
 
@@ -61,7 +61,13 @@ async def page(
     whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}
     if status is None:
         status = whole["problem"].status if whole["problem"] else 200
-    return _html(request, render(template, caller.language, whole), caller, status)
+    body, refused = render(template, caller.language, whole), refused_form(request)
+    if refused and (unsent := refused.missing_from(body)):
+        body = render(template, caller.language, {**whole, "unsent_texts": unsent})
+    if refused:
+        questions = render("shared/parts/questions.html", caller.language, whole)
+        body = with_questions(body, request.url.path, questions)
+    return _html(request, body, caller, status)
 
 
 def fragment(request: Request, caller: Caller, template: str, **values: Any) -> HTMLResponse:

@@ -123,6 +123,7 @@ def environment(language: Language, *, has_sms: bool) -> Environment:
         typed_of=_typed_of,
         was_left_alone=_was_left_alone,
         is_overtaken=_is_overtaken,
+        token_for=_token_for,
         answer_of=answer_of,
         most_files=MOST_FILES,
     )
@@ -282,10 +283,10 @@ def _orgnr(number: str) -> str:
 
 @pass_context
 def _error_of(context: Context, name: str) -> str:
-    """Return the error message for a form field; empty if it has none."""
+    """Return the error message for a form field; empty if it has none, or only a question."""
     problem = context.get("problem")
     for error in problem.errors if problem else ():
-        if error.field == name:
+        if error.field == name and (name == "confirmed_objections" or not error.question):
             return str(error.message)
     return ""
 
@@ -338,7 +339,7 @@ def _was_left_alone(context: Context, name: str) -> bool:
     Such a field shows the value that the other user saved.
     """
     problem, typed = context.get("problem"), context.get("typed")
-    if problem is None or typed is None or problem.code not in ("Overtaken", "CaseChanged"):
+    if problem is None or typed is None or problem.code not in ("Overtaken", "Outdated"):
         return False
     return name in str(typed.get("untouched", "")).split()
 
@@ -349,11 +350,25 @@ def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
     problem, typed = context.get("problem"), context.get("typed")
     if problem is None or name not in (typed or ()):
         return False
-    if problem.code != "Overtaken" and not (problem.code == "CaseChanged" and saved):
+    if problem.code != "Overtaken" and not (problem.code == "Outdated" and saved):
         return False
     if _was_left_alone(context, name):
         return False
     return _as_lines(typed[name]) != _as_lines(saved)
+
+
+@pass_context
+def _token_for(context: Context, token: str | None) -> str:
+    """Return the version token for a form; by default that of the page's subject.
+
+    A redisplayed form retains its token until a conflict has been shown.
+    """
+    if token is None:
+        subject = context.get("incident") or context.get("order") or context.get("case")
+        token = getattr(subject, "version_token", "")
+    problem, posted = context.get("problem"), (context.get("typed") or {}).get("version_token", "")
+    is_same = str(posted).rpartition(".")[0] == token.rpartition(".")[0]
+    return str(posted if is_same and not (problem and problem.code == "Outdated") else token)
 
 
 def _as_lines(content: Any) -> list[str]:

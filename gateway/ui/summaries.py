@@ -1,8 +1,4 @@
-"""Field labels in the error summary (WCAG 2.2, 3.3.1 and 3.3.3).
-
-The template renders the summary before the fields, so the labels are inserted into the finished
-HTML.
-"""
+"""What is inserted into the finished HTML of a page with a refused form."""
 
 from __future__ import annotations
 
@@ -16,12 +12,16 @@ _LABELS = (
         re.DOTALL,
     ),
 )
+_FORM = re.compile(r'<form method="post"\s+action="(?P<path>[^"?#<>]*)["?#][^<>]*>')
 _OPTIONAL = re.compile(r'<span class="optional">.*?</span>', re.DOTALL)
 _MARKUP = re.compile(r"<[^>]*>")
 
 
 def with_field_labels(page: str) -> str:
-    """Prefix each link in the error summary with the label of the field that it points to."""
+    """Prefix each link in the error summary with the label of the field that it points to.
+
+    WCAG 2.2 requires this (3.3.1 and 3.3.3). The template renders the summary before the fields.
+    """
     if " data-nameless>" not in page:
         return page
     words = {
@@ -30,6 +30,12 @@ def with_field_labels(page: str) -> str:
         for label in pattern.finditer(page)
     }
     return _NAMELESS.sub(lambda link: _named(link["id"], words.get(link["id"], "")), page)
+
+
+def with_questions(page: str, path: str, questions: str) -> str:
+    """Put the questions first in the form that posts to `path`, so that any form can be asked."""
+    at = next((x.end() for x in _FORM.finditer(page) if x["path"] == path), None)
+    return page if at is None else page[:at] + questions.strip() + page[at:]
 
 
 def _named(field: str, text: str) -> str:

@@ -405,7 +405,9 @@ CLOSED: dict[str, frozenset[str]] = {
     | {f"order_{action}" for action in MOVES_OF_ORDERS}
     | {"register", "send_advance_notice", "issue_repair_order", "close_repair_order"}
     | {"send_owner_link", "owner_confirmed", "owner_objected", "owner_signed"}
+    | {"message", "note", "prepare_letter", "save_form"}
     | NOTED,
+    "change.notice_": frozenset({"write", "publish"}),
     "reference.audience.": frozenset(get_args(Audience)),
     "reference.lead.": frozenset(get_args(Portal)),
     "reference.step.key.": frozenset(get_args(Portal)),

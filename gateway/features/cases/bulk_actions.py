@@ -8,7 +8,7 @@ Assignments share one command, so that each colleague gets one notification.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import AwareDatetime, Field
 
@@ -21,23 +21,25 @@ from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.handling import AssignCases
 from services.cases.contract.types.handovers import Handover
 from services.cases.contract.types.objections import ObjectionIds
-from services.chassis.messages import Confirmable, FieldError, InvalidRequest, Message, Replaced
+from services.chassis.messages import (
+    DEPRECATED,
+    FieldError,
+    InvalidRequest,
+    Message,
+    Replaced,
+    Versioned,
+)
 
 BulkActionName = Literal["take", "assign", "accept", "approve"]
 UNASSIGNED = "none"
 _APPROVING_ACTIONS = ("accept", "approve")
 
 
-class SelectedCase(Confirmable):
-    """A case as the caller saw it."""
+class SelectedCase(Versioned):
+    """A case as the caller saw it. `accept` and `approve` require its `version_token`."""
 
     case_id: str = Field(min_length=1, max_length=100)
-    seen: AwareDatetime | None = None
-    """The case's `updated_at`. Required to accept or approve.
-
-    The case is refused with CaseChanged if the firm has sent something, another decision was
-    proposed, or the case was reopened since then.
-    """
+    seen: Annotated[AwareDatetime | None, DEPRECATED] = None
     instead_of: str | None = Field(default=None, max_length=100)
     """The expected caseworker's id, or `none`; any other is refused with HandledByAnother.
 
@@ -98,7 +100,8 @@ async def perform(caller: Caller, request: BulkAction) -> BulkResults:
 def _ensure_complete(request: BulkAction) -> None:
     missing = ["person_id"] if request.action == "assign" and not request.person_id else []
     if request.action in _APPROVING_ACTIONS:
-        missing = [f"cases.{at}.seen" for at, case in enumerate(request.cases) if not case.seen]
+        unread = (at for at, x in enumerate(request.cases) if not (x.version_token or x.seen))
+        missing = [f"cases.{at}.seen" for at in unread]
     if missing:
         raise InvalidRequest(errors=[FieldError(field=name, code="missing") for name in missing])
 

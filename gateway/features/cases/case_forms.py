@@ -22,7 +22,7 @@ from services.cases.contract.operations import (
     staff_cases,
 )
 from services.cases.contract.types.deficiencies import MissingItem
-from services.cases.contract.types.moves import ConfirmsObjections, Judgement, Move, StaffMove
+from services.cases.contract.types.moves import ConfirmsObjections, Move, StaffMove
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.contracts import declared_in
 
@@ -78,11 +78,6 @@ def _item(row: dict[str, str]) -> dict[str, Any]:
 
 def _nothing(_form: PostedForm) -> dict[str, Any]:
     return {}
-
-
-def _taking(form: PostedForm) -> dict[str, Any]:
-    """Read `instead_of`: the assignee that the page showed when the user took over the case."""
-    return form.texts("instead_of")
 
 
 def _addition(form: PostedForm) -> dict[str, Any]:
@@ -182,7 +177,7 @@ def _extension(form: PostedForm) -> dict[str, Any]:
 
 FORMS: dict[str, tuple[type[Move], Read]] = {
     "besvart": (dialogue.SettleQuestion, _nothing),
-    "ta": (handling.AssignCase, _taking),
+    "ta": (handling.AssignCase, _nothing),
     "mangelbrev": (deficiencies.RequestInformation, _deficiencies),
     "tillegg": (sent_letters.AddToLetter, _addition),
     "frafall": (sent_letters.WaiveItems, _waived),
@@ -220,13 +215,8 @@ FORMS.update({action: (move, _reason) for action, move in REASON_ONLY_MOVES.item
 
 
 def read_move(move: type[Move], read: Read, form: PostedForm) -> dict[str, Any]:
-    """Read a case action's fields from the form.
-
-    For a `Judgement` action, also read `seen`: the case version that the user's page showed.
-    """
+    """Read a case action's fields from the form."""
     values = read(form)
-    if issubclass(move, Judgement):
-        values["seen"] = form.text("seen") or None
     if issubclass(move, ConfirmsObjections):
         values["confirmed_objections"] = read_confirmation(form)
     return values

@@ -42,5 +42,7 @@ async def send_message(request: Request, caller: Caller, case_id: str) -> None:
         answers="message",
         field="message_documents",
     )
-    whole = validate(SendMessage, {**message.model_dump(), "document_ids": documents})
+    whole = form.request(
+        SendMessage, {**message.model_dump(exclude_unset=True), "document_ids": documents}
+    )
     await caller.call_with_retry(whole, "DocumentNotReady")

@@ -92,7 +92,7 @@ async def step_page(
     """
     case = here.case
     check, documents = await asyncio.gather(
-        or_none(caller.call(CheckCase(case_id=case.case_id, within_area=True))),
+        or_none(caller.call(CheckCase(case_id=case.case_id, confirmed=[]))),
         documents_by_id(caller, case.case_id),
     )
     values = {**case.values, **case.unfinished, **(typed or {})}

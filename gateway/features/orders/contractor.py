@@ -187,7 +187,7 @@ async def move_order(request: Request, caller: Contractor, order_id: str, move: 
     if move not in MOVES:
         raise PageNotFound
     form = await read_form(request)
-    fields: dict[str, Any] = {"seen": form.text("seen") or None}
+    fields: dict[str, Any] = {}
     if move == "change":
         fields["wanted"] = _wanted(form, "window")
         if answers := _answers(form):

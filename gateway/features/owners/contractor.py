@@ -12,7 +12,7 @@ from gateway.platform.api.downloads import download
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, Contractor, Public, access_to
 from gateway.platform.state import gateway_of
-from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
+from gateway.ui.forms import on_refusal, read_form, submit, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
 from gateway.ui.uploads import upload_file
@@ -92,7 +92,7 @@ async def answer_as_owner(request: Request, caller: Public, secret: str) -> Resp
 @on_refusal(show_case)
 async def ask_owner(request: Request, caller: Contractor, case_id: str) -> Response:
     form = await read_form(request)
-    link = validate(SendOwnerLink, {"case_id": case_id, **recipient_in(form)})
+    link = form.request(SendOwnerLink, {"case_id": case_id, **recipient_in(form)})
     await send_link(request, with_idempotency_key(caller, form), link)
     return redirect(f"/saker/{case_id}")
 
@@ -109,6 +109,8 @@ async def send_signature(
     if not files:
         raise InvalidRequest(errors=[FieldError(field="signature", code="missing")])
     file = await upload_file(request, caller, files[0], case_id=case_id, kind="FULLMAKT")
-    signature = SendOwnerSignature(case_id=case_id, document_id=file.document_id)
+    signature = form.request(
+        SendOwnerSignature, {"case_id": case_id, "document_id": file.document_id}
+    )
     await caller.call_with_retry(signature, "DocumentNotReady")
     return redirect(f"/saker/{case_id}")

@@ -9,7 +9,7 @@ from fastapi import Request, Response
 from gateway.features.cases.operator.case import show_case
 from gateway.features.owners.sending import recipient_in, send_link
 from gateway.platform.session import Caller, access_to, operator
-from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
+from gateway.ui.forms import on_refusal, read_form, submit, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.catalogue import ListCaseTypes
@@ -44,6 +44,6 @@ async def send_new_link(
     request: Request, caller: Annotated[Caller, access_to(SendOwnerLink, "operator")], case_id: str
 ) -> Response:
     form = await read_form(request)
-    link = validate(SendOwnerLink, {"case_id": case_id, **recipient_in(form)})
+    link = form.request(SendOwnerLink, {"case_id": case_id, **recipient_in(form)})
     await send_link(request, with_idempotency_key(caller, form), link)
     return redirect(f"/saker/{case_id}")

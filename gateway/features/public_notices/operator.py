@@ -97,7 +97,6 @@ async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
         caller,
         PublishPublicNotice,
         notice_id=notice_id,
-        revision=form.text("revision"),
         to_firms=form.text("to_firms") == "yes",
     )
     return redirect(f"/driftsmeldinger/{notice_id}")

@@ -46,9 +46,6 @@ class TypedCase:
         return {
             "subject": [each for each in fields if each.view.type not in TYPED_IN],
             "answers": [each for each in fields if each.view.type in TYPED_IN],
-            "is_outside": any(x.code == "outside_area" for x in problem.errors)
-            if problem
-            else False,
             "lookup": self.lookup,
             "pick_value": pick_value,
         }

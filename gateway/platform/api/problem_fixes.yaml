@@ -28,6 +28,7 @@ codes:
   KeyReused: Use a new `Idempotency-Key` for each new request, and the same one only when you repeat a request unchanged.
   AlreadyDone: The first request succeeded. If you lost its secret, revoke what it created and create another.
   Overtaken: Read the resource again, reapply your change, and send the new version.
+  Outdated: Read the resource again, check that the action still applies, and send the new `version_token`.
   InternalFault: Retry once with the same `Idempotency-Key`. If it fails again, give the utility the `request_id`.
   NoSuchCaseType: Use a `code` from `GET /catalogue`.
   CaseNotFound: Use the `case_id`, not the case number. `GET /cases?q=` finds a case by its number.

@@ -2,14 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from datetime import datetime
-
 from services.cases.case import completion_letter, done_report
 from services.cases.case.locked import LockedCase
-from services.cases.case.objections import (
-    ask_about_objections,
-)
 from services.cases.contract.events.completion import (
     DocumentationApproved,
     DutyDue,
@@ -28,8 +22,6 @@ from services.chassis.norway import start_of_day
 def accept(
     case: LockedCase,
     *,
-    seen: datetime | None,
-    questions: Mapping[str, object] | None = None,
     reason: str = "",
     rule: RuleRef | None = None,
 ) -> None:
@@ -38,12 +30,9 @@ def accept(
     A caseworker who accepts an unassigned notice also takes it. A notice that reports its work as
     done is closed, and the caller must then end its orders.
 
-    Raises, before changing anything: RoleMissing, ActionNotOpen, CaseChanged if the firm has sent
-    something after `seen`, and InvalidRequest for an objection or question that is not confirmed.
+    Raises RoleMissing, ActionNotOpen, and InvalidRequest for a question that is not confirmed.
     """
-    case.ensure_open("accept_notice", seen=seen)
-    ask_about_objections(case)
-    case.ask(**questions or {})
+    case.ensure_open("accept_notice")
     row, actor = case.row, case.actor
     person = None if rule else PersonRef(person_id=actor.user_id, name=actor.name)
     take_if_unassigned(case)

@@ -7,13 +7,21 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any, Self, TypeVar
 
-from services.cases.case import changes, deemed_grant, obligations, records, step_records
+from services.cases.case import (
+    changes,
+    deemed_grant,
+    events,
+    obligations,
+    questions,
+    step_records,
+    versions,
+)
 from services.cases.case.map_answers import with_map_answers
 from services.cases.case.plugins import PLUGINS, Change
 from services.cases.case.visible import VisibleCase
-from services.cases.contract.errors import CaseChanged, StaleVersion
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.drafts import FilesRemoved
 from services.cases.contract.events.parties import FirmReplaced
@@ -24,7 +32,7 @@ from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import check_expected_by, interim_due
 from services.cases.domain.statuses import ENDED
-from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
+from services.cases.domain.transitions.base import DECIDED, TO_BE_BUILT, Transition
 from services.cases.model import Case, CaseHistory
 from services.cases.store import access, cases, clocks, documents, handling_rounds, identity, zones
 from services.chassis.db.work import Work
@@ -53,9 +61,15 @@ class LockedCase(VisibleCase):
     def load(cls, work: Work, case_id: str) -> Self:
         """Lock a case for changing.
 
-        Raises CaseNotFound if it is missing or hidden from the actor.
+        Raises CaseNotFound if it is missing or hidden from the actor, and Outdated.
         """
-        return cls(work, cases.lock(work, case_id))
+        return cls.current(work, cases.lock(work, case_id))
+
+    @classmethod
+    def current(cls, work: Work, row: Case) -> Self:
+        """Wrap a locked row that the actor may see. Raises Outdated."""
+        work.checks.ensure_current(row.id, partial(versions.changes_since, work, row))
+        return cls(work, row)
 
     @property
     def received_at(self) -> datetime:
@@ -64,18 +78,10 @@ class LockedCase(VisibleCase):
             return self.work.now
         return min(self.work.now, end_of_day(self.registered.received_on) - timedelta(seconds=1))
 
-    def ensure_open(self, action: str, *, seen: datetime | None = None) -> None:
-        """Check that `action` is allowed now, without performing it.
-
-        Raises ActionNotOpen or the first failing guard's error, like `apply`. Raises CaseChanged if
-        the case has had news for staff, or another decision was proposed, after the time `seen`.
-        """
+    def ensure_open(self, action: str) -> None:
+        """Check that `action` is allowed now, without performing it. Raises like `apply`."""
         lifecycle.ensure_open(self.context, action)
-        proposed_at = self.row.proposal.proposed_at if self.row.proposal else None
-        news = [at for at in (self.row.utility_news_at, proposed_at) if at]
-        # News can be dated after `updated_at`, by a periodic task or by another host's clock.
-        if seen and seen != self.row.updated_at and any(at > seen for at in news):
-            raise CaseChanged
+        versions.ensure_seen(self.work, self.row)
 
     def ensure_applicant(self) -> None:
         """Require a user of the applicant firm with write access, or staff who act for it.
@@ -89,15 +95,6 @@ class LockedCase(VisibleCase):
             raise NotYourPart(standing=standing)
         self.actor.ensure_role(*FIRM_WRITERS)
 
-    def ensure_version(self, version: int) -> None:
-        """Raise StaleVersion, with the last editor and time, unless `version` is current."""
-        if version == self.row.version:
-            return
-        edited = self.row.last_edit
-        if edited is None:
-            raise StaleVersion(version=self.row.version)
-        raise StaleVersion(version=self.row.version, by=edited.by.name, at=edited.at.isoformat())
-
     def apply(
         self,
         action: str,
@@ -106,15 +103,19 @@ class LockedCase(VisibleCase):
         facts: dict[str, Any] | None = None,
         actor: Actor | None = None,
         since: datetime | None = None,
+        asks: Collection[Question] = (),
     ) -> Transition:
         """Perform a lifecycle transition, updating status, history and clock together.
 
         Raises ActionNotOpen or the first failing guard's error. The database rejects a status
-        change without a history entry. `since` backdates the handling time.
+        change without a history entry. `since` backdates the handling time. The user must
+        confirm the transition's questions, and those in `asks`.
         """
         context = replace(self.context, actor=actor, on_behalf=False) if actor else self.context
         before = self.row.status
         transition = lifecycle.choose(context, action, outcome)
+        if actor is None:
+            questions.ask_before(self, transition, asks)
         self.refresh_names()
         if context.actor.audience == "contractor" or (transition.target or before) not in ENDED:
             self.release_from_leaver()
@@ -163,11 +164,6 @@ class LockedCase(VisibleCase):
     def has_open_question(self) -> bool:
         """Whether the firm has asked a question that is still unanswered."""
         return self.row.asked_at is not None
-
-    def ask(self, *more: Question, **about: object) -> None:
-        """Have the user confirm these questions, and that the firm's own is left unanswered."""
-        about = {"question_open": self.row.asked_at, **about}
-        self.work.checks.ask(*(Question(check, facts) for check, facts in about.items()), *more)
 
     def await_answer(self) -> None:
         """Record that the firm is waiting for an answer to a question."""
@@ -251,6 +247,8 @@ class LockedCase(VisibleCase):
         if self._unpublished:
             facts["steps"] = step_records.of_steps(self.work.session, self._unpublished)
             self._unpublished = ()
+        if (withheld := self.row.withheld) and withheld.applicant_id != self.row.firm.firm_id:
+            self.row.withheld = withheld.model_copy(update={"applicant_id": self.row.firm.firm_id})
         deemed_grant.refresh(self)
         for plugin in PLUGINS:
             facts |= plugin.event_fields(self, event)
@@ -265,38 +263,7 @@ class LockedCase(VisibleCase):
 
     def event(self, event: type[E], **facts: Any) -> E:
         """Build a case event from the current state without publishing it."""
-        row, actor = self.row, self.actor
-        if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
-            facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
-        if row.withheld and facts.get("client"):  # letters go to the firm
-            person = None if row.withheld.client else row.first_applicant
-            facts["client"] = self.type.client(row.withheld.form(row.form)) or person
-        properties = self.type.properties(row.form)
-        return event(
-            case_id=row.id,
-            revision=row.version,
-            number=row.number,
-            type=row.type,
-            type_title=row.type_title,
-            title=row.title,
-            status=row.status,
-            waiting_on=row.waiting_on,
-            firm=row.firm,
-            contact=row.contact,
-            caseworker=row.caseworker,
-            place=row.place,
-            customer="" if row.withheld and row.withheld.client else row.customer,
-            addressee=row.addressee,
-            registered=self.registered,
-            own_reference=row.own_reference,
-            properties=[each.line for each in properties],
-            cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
-            parties=row.parties,
-            has_withheld=bool(row.withheld and not row.withheld.is_empty),
-            duties_open=row.status in IN_FORCE and self.after_approval.duties_open,
-            previous_firms=row.previous_firms,
-            **facts,
-        )
+        return events.build(self, event, facts)
 
     def remove_files(self, ids: Collection[str]) -> None:
         """Remove the unsubmitted files among `ids` and publish `FilesRemoved`."""
@@ -391,6 +358,8 @@ class LockedCase(VisibleCase):
         self, action: str, facts: dict[str, Any], by: Actor, *, internal: bool = False
     ) -> CaseHistory:
         row = self.row
+        if not internal and by.audience == "operator":
+            questions.ask_about_quotations(self, self.work.request)
         row.moves += 1
         row.version += 1
         row.updated_at = self.work.now

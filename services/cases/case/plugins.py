@@ -19,7 +19,7 @@ from services.cases.contract.types.forms import AnswerWarning
 from services.cases.contract.types.objections import Objection
 from services.cases.model import Case
 from services.cases.store import objections
-from services.chassis.messages import Event
+from services.chassis.messages import Event, Question
 
 if TYPE_CHECKING:
     from services.cases.case.guarded import GuardedCase
@@ -72,6 +72,10 @@ class Plugin:
     def objections(self, _case: GuardedCase, found: list[Objection], /) -> list[Objection]:
         """Return one case's objections, with whatever `objections_sql` cannot compute."""
         return found
+
+    def questions(self, _case: GuardedCase, _action: str, /) -> list[Question]:
+        """Return what the user must confirm before this transition."""
+        return []
 
     def rule_verdict(self, _case: GuardedCase, /) -> RuleVerdict:
         """Return whether a rule may accept the notice now, must wait, or must leave it to staff."""

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from services.cases.case import deemed_grant, done_report
+from services.cases.case import deemed_grant, done_report, versions
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
@@ -371,6 +371,7 @@ def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
         "due_at": case.due_at,
         "updated_at": case.updated_at,
         "version": case.version,
+        "version_token": versions.token_of(case),
         "urgent": case.urgent,
         "edited": case.last_edit if case.status == "draft" else None,
     }

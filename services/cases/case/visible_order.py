@@ -14,6 +14,7 @@ from services.cases.domain.withheld import shown_to
 from services.cases.model import WorkOrder
 from services.cases.store import identity
 from services.chassis.db.work import Work
+from services.chassis.messages import version_token
 
 
 class VisibleOrder:
@@ -115,4 +116,5 @@ class VisibleOrder:
             told_wrong_time=self.told_wrong_time,
             actions=available_actions(self.context),
             log=row.log,
+            version_token=version_token(row.id, len(row.log)),
         )

@@ -13,7 +13,6 @@ from services.cases.case.plugins import PLUGINS, RuleVerdict
 from services.cases.case.sweeping import lock_as_system
 from services.cases.case_rules import store
 from services.cases.case_rules.rules import find_faults, matches
-from services.cases.contract.types.case import asks_for_dispensation
 from services.cases.contract.types.case_rules import (
     CaseRuleKind,
     IntakeRules,
@@ -24,7 +23,7 @@ from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import identity, objections
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Refusal
-from services.chassis.messages.questions import Checks
+from services.chassis.messages.checks import Checks
 
 
 @dataclass
@@ -111,7 +110,8 @@ def _try_to_accept(case: LockedCase, rule: RuleRef, verdicts: set[RuleVerdict]) 
     """Accept the notice unless it has an objection or has changed, or a plugin refuses."""
     row, session = case.row, case.work.session
     row.acceptance_blocked_by = objections.kinds_of(list_objections(case)) or None
-    if "refuse" in verdicts or asks_for_dispensation(row.form):
+    news_at, submitted_at = row.utility_news_at, row.submitted_at
+    if "refuse" in verdicts or (news_at and submitted_at and news_at > submitted_at):
         return False
     if rule not in [
         each.ref for each in store.list_stored(session, row.utility)
@@ -119,7 +119,7 @@ def _try_to_accept(case: LockedCase, rule: RuleRef, verdicts: set[RuleVerdict]) 
         return False
     try:
         with case.work.savepoint(), case.work.checking(Checks()):
-            accept(case, seen=row.submitted_at, rule=rule)
+            accept(case, rule=rule)
             if row.status == "closed":
                 LockedOrder.end_all(case, "")
     except Refusal:

@@ -18,7 +18,7 @@ from services.cases.contract.types.duties import DutyView
 from services.cases.contract.types.enums import Texts
 from services.chassis.i18n import Language
 from services.chassis.messages import Actor
-from services.documents.contract.passages import passages_of
+from services.documents.contract.passages import passages_of, quoted_in
 
 View = TypeVar("View", bound=BaseModel)
 PLACEHOLDER: Texts = {"nb": "[Skjermet]", "nn": "[Skjerma]", "en": "[Restricted]"}
@@ -44,13 +44,19 @@ class Withheld(BaseModel):
     client: bool = False
     """Whether the client is among the answers."""
     passages: frozenset[str] = frozenset()
+    phrases: frozenset[str] = frozenset()
+    """A text that quotes one of these is withheld from everybody but the firm `applicant_id`."""
+    applicant_id: str = ""
+    unpublished_phrases: frozenset[str] = frozenset()
+    """Those of entries of either scope. Staff are asked before they quote one."""
 
     @property
     def is_empty(self) -> bool:
-        return not (self.messages or self.answers or self.client or self.passages)
+        return not (self.messages or self.answers or self.client or self.passages or self.phrases)
 
     def hides_answer(self, field: str, value: Any) -> bool:
-        return value in self.answers.get(field, ())
+        is_quoted = isinstance(value, str) and bool(quoted_in(value, self.phrases))
+        return is_quoted or value in self.answers.get(field, ())
 
     def with_answers(self, answers: dict[str, Any]) -> Withheld:
         """Return a copy that also withholds these values, except for the property."""
@@ -62,12 +68,12 @@ class Withheld(BaseModel):
         return self.model_copy(update={"answers": self.answers | more})
 
     def hides_text(self, text: str) -> bool:
-        """Return whether any line of the text is withheld."""
-        return not self.passages.isdisjoint(passages_of(text))
+        """Return whether any line of the text is withheld, or it quotes what is."""
+        return bool(self.passages & passages_of(text) or quoted_in(text, self.phrases))
 
     def form(self, values: dict[str, Any]) -> dict[str, Any]:
         """Return a form without the withheld answers."""
-        if not self.answers:
+        if not (self.answers or self.phrases):
             return values
         return {name: value for name, value in values.items() if not self.hides_answer(name, value)}
 
@@ -96,7 +102,7 @@ class Withheld(BaseModel):
         """Return the new values of the fields that show a message or a form's answer."""
         match view:
             case DialogueEntry():
-                is_hidden = view.message_id in self.messages
+                is_hidden = view.message_id in self.messages or quoted_in(view.text, self.phrases)
                 return {"text": PLACEHOLDER[language] if is_hidden else view.text}
             case CaseView():
                 values = self.form(view.values)
@@ -123,7 +129,23 @@ _NOTHING = Withheld()
 
 def withheld_from(actor: Actor, stored: Withheld | None) -> Withheld:
     """Return what the actor may not see of a case with this value of `Case.withheld`."""
-    return stored if stored and actor.audience == "contractor" else _NOTHING
+    if stored is None or actor.audience != "contractor":
+        return _NOTHING
+    is_applicant = stored.phrases and actor.firm_id == stored.applicant_id
+    return stored.model_copy(update={"phrases": frozenset()}) if is_applicant else stored
+
+
+def free_text_of(value: object, name: str = "") -> Iterator[str]:
+    """Yield the lines that somebody has written in a request or view."""
+    match value:
+        case str() if name in _FREE_TEXT:
+            yield from value.splitlines()
+        case BaseModel():
+            for field, each in value:
+                yield from free_text_of(each, field)
+        case list():
+            for each in value:
+                yield from free_text_of(each, name)
 
 
 def shown_to(actor: Actor, stored: Withheld | None, view: View) -> View:

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from services.cases.case import records
 from services.cases.case.locked import LockedCase
+from services.cases.case.questions import ask_about_quotations
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.dialogue import ColleaguesMentioned, MessageSent, NoteWritten
 from services.cases.contract.operations.dialogue import SendMessage
@@ -48,6 +49,7 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
     if message.kind == "internal_note":
         _notify_staff(case, message)
     else:
+        ask_about_quotations(case, request)
         _notify_other_side(case, message)
     return message
 

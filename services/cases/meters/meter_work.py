@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
-from typing import Any
+from typing import Any, get_args
 
 from services.cases.case import records
 from services.cases.case.guarded import GuardedCase
@@ -83,7 +83,7 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     """Store the answers in the form and the journal, and bring a finished job's line up to date."""
     register.lock(case.work.session, case.row.utility)
     row, allowed = case.row, view(case)
-    given = request.model_dump(exclude={"case_id", "sure", "seen", "confirmed"}, exclude_none=True)
+    given = request.model_dump(include=set(get_args(MeterWorkField)), exclude_none=True)
     if allowed is None or given.keys() - allowed.values.keys():
         raise ActionNotOpen(action="report_meter_work", status=row.status, reason="status")
     request.ensure_newest(allowed.version)

@@ -6,12 +6,12 @@ from typing import Any
 
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
-from services.cases.case.plugins import Change, Plugin, RuleVerdict
+from services.cases.case.plugins import Change, Plugin
 from services.cases.contract.events.duties import DutyAnswered
 from services.cases.contract.types.forms import AnswerWarning
 from services.cases.meters import meter_work, swaps
 from services.cases.meters.warnings import about_meters
-from services.chassis.messages import Event
+from services.chassis.messages import Event, Question
 
 
 class Meters(Plugin):
@@ -34,5 +34,6 @@ class Meters(Plugin):
     def warnings(self, case: GuardedCase) -> list[AnswerWarning]:
         return about_meters(case)
 
-    def rule_verdict(self, case: GuardedCase) -> RuleVerdict:
-        return "refuse" if about_meters(case) else "allow"
+    def questions(self, case: GuardedCase, action: str) -> list[Question]:
+        is_asked = action == "accept_notice" and case.work.checks.apply("meter_in_doubt")
+        return [Question("meter_in_doubt", is_asked and about_meters(case))]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, Self
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.questions import list_ending_with
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.errors import ActionNotOpen
@@ -47,7 +48,7 @@ from services.cases.orders.pairs import ends, is_backwards
 from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.chassis.messages import FieldError
+from services.chassis.messages import Change, FieldError
 
 
 class LockedOrder(VisibleOrder):
@@ -58,21 +59,25 @@ class LockedOrder(VisibleOrder):
         self.case = case
 
     @classmethod
-    def load(
-        cls, work: Work, order_id: str, *, seen: int | None = None, sets_time: bool = False
-    ) -> Self:
-        """Load an order for changing and lock its case.
+    def load(cls, work: Work, order_id: str, *, sets_time: bool = False) -> Self:
+        """Load an order for changing and lock its case. Raises OrderNotFound, Outdated.
 
-        `seen` is the length of the order's log when the caller read it. Raises OrderNotFound, and
-        OrderMoved if the order has been rescheduled since. A request that `sets_time` may override
-        the time that a turn-on got from its shut-off, so a client can move the two in turn.
+        With the deprecated `seen`, a request that `sets_time` may override the time that a turn-on
+        got from its shut-off, so a client can move the two in turn.
         """
         row = orders.get(work, order_id)
         case = cases.lock_for_event(work.session, row.case_id, row.utility)
         if case is None:
             raise OrderNotFound
         work.session.refresh(row)  # it may have changed while waiting for the case lock
-        log = row.log[:-1] if sets_time and row.with_shut_off else row.log
+        work.checks.ensure_current(
+            row.id,
+            lambda version: [
+                Change(subject="order", action=each.action, by=each.by, at=each.at)
+                for each in row.log[version:]
+            ],
+        )
+        seen, log = work.checks.seen, row.log[:-1] if sets_time and row.with_shut_off else row.log
         if seen is not None and any(entry.action in RESCHEDULING_ACTIONS for entry in log[seen:]):
             raise OrderMoved
         return cls(LockedCase(work, case), row)
@@ -128,15 +133,8 @@ class LockedOrder(VisibleOrder):
 
         A turn-on order remains if the water is currently off.
         """
-        for row in cls.list_ending_with(case):
+        for row in list_ending_with(case):
             cls(case, row)._cancel(reason)
-
-    @staticmethod
-    def list_ending_with(case: LockedCase) -> list[WorkOrder]:
-        """Return the orders that `end_all` would cancel."""
-        placed = orders.list_of_case(case.work.session, case.row.id)
-        needed = "turn_on" if Water(placed).is_off else None
-        return [x for x in placed if x.status in {*UPCOMING, "postponed"} and x.kind != needed]
 
     @classmethod
     def route_all(cls, case: LockedCase) -> None:

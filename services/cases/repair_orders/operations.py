@@ -6,7 +6,6 @@ from datetime import date, timedelta
 
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
-from services.cases.case.objections import ask_about_objections
 from services.cases.catalogue.files import read_shared
 from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.case_numbers import full_number
@@ -64,10 +63,9 @@ def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
     case.ensure_open("issue_repair_order")
     row, terms = case.row, order.terms_of(case.row)
     _ensure_ahead(work, "repair_by", request.repair_by)
-    ask_about_objections(case)
     is_early = local_day(work.now) <= terms.respond_by and not row.decision
-    work.checks.ask(Question("owner_may_comment", is_early and terms.respond_by))
-    case.apply("issue_repair_order")
+    early = Question("owner_may_comment", is_early and terms.respond_by)
+    case.apply("issue_repair_order", asks=[early])
     case.set_decision_aside()
     bodies = {each["value"]: each["label"] for each in read_shared().choices["appeal_body"]}
     row.appeal = None

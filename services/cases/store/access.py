@@ -41,6 +41,13 @@ HAS_WITHHELD_ANSWERS = (
 """The client counts too, since a person is the client also where the form does not ask for one."""
 
 
+def has_quotations_hidden_from(actor: Actor, case: type[Case] = Case) -> ColumnElement[bool]:
+    """Filter to cases where the actor's firm may not search free text, which may quote a secret."""
+    withheld = type_coerce(case.withheld, JSONB)
+    is_other = withheld["applicant_id"].astext != actor.firm_id
+    return and_(is_other, withheld["phrases"].astext != "[]").is_(True)
+
+
 def parameters(actor: Actor) -> dict[str, Any]:
     """Return the values of `UTILITY`, `FIRM_ID` and `ME`."""
     return {"utility": actor.utility, "firm_id": actor.firm_id, "me": actor.user_id}

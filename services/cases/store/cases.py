@@ -251,6 +251,14 @@ def list_history(session: Session, case_id: str) -> Sequence[CaseHistory]:
     return session.scalars(_HISTORY, {"case_id": case_id}).all()
 
 
+def list_history_since(
+    session: Session, case_id: str, since: datetime, *, for_firm: bool
+) -> Sequence[CaseHistory]:
+    """Return the later entries; for a firm, neither internal ones nor shielded documents."""
+    entries = _HISTORY_FOR_FIRM.where(~CaseHistory.internal) if for_firm else _HISTORY
+    return session.scalars(entries.where(CaseHistory.at > since), {"case_id": case_id}).all()
+
+
 def masked(work: Work, case_id: str, view: View) -> View:
     """Return a view without what is shielded from the actor, even if the case was transferred."""
     if work.actor.audience != "contractor":

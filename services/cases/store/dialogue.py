@@ -9,6 +9,7 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
+    Row,
     ScalarSelect,
     Select,
     SQLColumnExpression,
@@ -22,7 +23,7 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session, aliased, joinedload
 
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
-from services.cases.contract.types.dialogue import Side
+from services.cases.contract.types.dialogue import MessageKind, Side
 from services.cases.contract.types.parties import PersonRef
 from services.cases.model import Case, CaseMessage, MessageReading
 from services.cases.store.access import ME
@@ -198,3 +199,9 @@ def _read_by(person_id: str | SQLColumnExpression[Any]) -> ColumnElement[bool]:
         .where(reading.message_id == CaseMessage.id, reading.person_id == person_id)
         .correlate_except(reading)
     )
+
+
+def list_authors(session: Session, case_id: str) -> Sequence[Row[datetime, MessageKind, str, str]]:
+    """Return the time, kind, and author's id and name of each of a case's messages and notes."""
+    columns = CaseMessage.at, CaseMessage.kind, CaseMessage.by_id, CaseMessage.by_name
+    return session.execute(select(*columns).where(CaseMessage.case_id == case_id)).all()

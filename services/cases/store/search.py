@@ -36,7 +36,12 @@ from services.cases.model import Case, CaseMessage
 from services.cases.model.case_indexes import OWN_REFERENCE_FIELD, PIECES, SEARCH
 from services.cases.model.dialogue import MESSAGE_WORDS
 from services.cases.store import filters, list_rows, sorting
-from services.cases.store.access import HAS_WITHHELD_ANSWERS, reads_internal_text, side_of
+from services.cases.store.access import (
+    HAS_WITHHELD_ANSWERS,
+    has_quotations_hidden_from,
+    reads_internal_text,
+    side_of,
+)
 from services.cases.store.dialogue import readable_by
 from services.cases.store.list_rows import ListedCase
 from services.cases.store.words import (
@@ -105,15 +110,21 @@ def _matches(actor: Actor, q: str) -> ColumnElement[bool]:
 def _readable(actor: Actor) -> ColumnElement[bool]:
     if actor.audience != "contractor":
         return true() if reads_internal_text(actor) else false()
-    return readable_by(actor.audience) & ~_message_is_withheld()
+    return readable_by(actor.audience) & ~_message_is_withheld(actor)
 
 
 @cache
-def _message_is_withheld() -> ColumnElement[bool]:
-    """Build the condition once, because an alias copies every column of the case."""
-    case = aliased(Case)
+def _case_of_message() -> type[Case]:
+    """Build the alias once, because it copies every column of the case."""
+    return aliased(Case)
+
+
+def _message_is_withheld(actor: Actor) -> ColumnElement[bool]:
+    case = _case_of_message()
     withheld = type_coerce(case.withheld, JSONB)["messages"].has_key(CaseMessage.id)
-    return exists().where(case.id == CaseMessage.case_id, withheld)
+    return exists().where(
+        case.id == CaseMessage.case_id, withheld | has_quotations_hidden_from(actor, case)
+    )
 
 
 def _query(q: str) -> ColumnElement[Any]:
@@ -154,7 +165,8 @@ class _Listing(NamedTuple):
         names = Case.number, Case.title, Case.place, Case.property_text, Case.type_text
         text = func.concat_ws(" ", *names, Case.firm_name, Case.form[OWN_REFERENCE_FIELD].astext)
         words = func.to_tsvector("norwegian", text), func.pieces_of(text), func.plain_text(text)
-        return (~HAS_WITHHELD_ANSWERS | matching(self.wanted.q, *words),)
+        is_hidden = HAS_WITHHELD_ANSWERS | has_quotations_hidden_from(self.work.actor)
+        return (~is_hidden | matching(self.wanted.q, *words),)
 
     def run(self, statement: Select[Any, Any]) -> Hits:
         return self.work.session.connection().execute(statement, self.values).all()

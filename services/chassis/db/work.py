@@ -9,6 +9,7 @@ from datetime import datetime
 from functools import wraps
 from typing import Any, TypeVar, cast
 
+from pydantic import BaseModel
 from sqlalchemy.orm import DeclarativeBase, Session
 
 from services.chassis import clock, tracing
@@ -16,7 +17,7 @@ from services.chassis.db.audit import Entry
 from services.chassis.db.pending import Pending
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Event
-from services.chassis.messages.questions import Checks
+from services.chassis.messages.checks import Checks
 from services.chassis.metrics import EVENTS_EMITTED
 
 E = TypeVar("E", bound=Event)
@@ -59,6 +60,8 @@ class Work:
     trace: str
     cause: Envelope | None = None
     """The event being handled, if this is an event handler's transaction."""
+    request: BaseModel | None = None
+    """The request being answered, if this is an operation's transaction."""
     checks: Checks = field(default_factory=Checks)
     pending: Pending = field(default_factory=Pending)
     after_commit: list[Callable[[], None]] = field(default_factory=list)

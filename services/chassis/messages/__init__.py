@@ -19,8 +19,9 @@ from services.chassis.messages.refusal import (
     RoleMissing,
     SignInRequired,
 )
-from services.chassis.messages.released_checks import Replaced
+from services.chassis.messages.released_checks import DEPRECATED, Replaced
 from services.chassis.messages.texts import Lines, Markdown, OneLine
+from services.chassis.messages.versions import Change, Outdated, Versioned, version_token
 from services.chassis.messages.wire import (
     Actor,
     Audience,
@@ -36,12 +37,14 @@ from services.chassis.messages.wire import (
 )
 
 __all__ = [
+    "DEPRECATED",
     "PUBLIC",
     "SYSTEM",
     "Actor",
     "AlreadyDone",
     "Audience",
     "Busy",
+    "Change",
     "Command",
     "Confirmable",
     "Edit",
@@ -58,6 +61,7 @@ __all__ = [
     "NotForYou",
     "Nothing",
     "OneLine",
+    "Outdated",
     "Overtaken",
     "Query",
     "Question",
@@ -68,6 +72,7 @@ __all__ = [
     "SignInRequired",
     "StoredEmail",
     "ValidEmail",
+    "Versioned",
     "events_exchange",
     "firm",
     "holds_link",
@@ -77,4 +82,5 @@ __all__ = [
     "staff",
     "utility_shown",
     "version_of",
+    "version_token",
 ]

@@ -1,18 +1,32 @@
-"""Translate the deprecated `sure` and opt-in flags of releases up to 0.5. Add nothing here."""
+"""Translate the deprecated `seen`, `sure` and flags of releases up to 0.5. Add nothing here."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Annotated
+from typing import Annotated, Generic
 
 from pydantic import BaseModel, Field
 
-from services.chassis.messages.questions import Checks
+from services.chassis.messages.checks import Checks
+from services.chassis.messages.editing import Edit
+from services.chassis.messages.versions import Versioned
+from services.chassis.messages.wire import Reply
 
 Replaced = Annotated[
     bool,
     Field(description="Deprecated: send `confirmed`.", json_schema_extra={"deprecated": True}),
 ]
+DEPRECATED = Field(
+    description="Deprecated: send `version_token`.", json_schema_extra={"deprecated": True}
+)
+
+
+class VersionedEdit(Edit[Reply], Versioned, Generic[Reply]):
+    """Base class of the versioned actions that were edits in earlier releases."""
+
+    seen: Annotated[str, DEPRECATED] = Field(default="", max_length=64)
+
+
 _QUESTIONS = frozenset(
     {
         *("question_open", "nobody_decides", "approvers_away", "owner_may_comment"),
@@ -35,6 +49,7 @@ _FLAGS = {
     "check_survey": {"survey"},
     "check_rules": {"rules"},
     "within_area": {"area"},
+    "adds_photos": {"adds_photos"},
     "confirmed_objections": {"objections", "survey"},
     "confirmed_warnings": {"warnings"},
 }
@@ -43,7 +58,7 @@ _ID_LISTS = ("confirmed_objections", "confirmed_warnings")
 
 
 def checks_of(request: BaseModel) -> Checks:
-    """Return the checks that a request gets: all of them if it sends `confirmed`.
+    """Return the checks that a request gets: all of them with `confirmed` or `version_token`.
 
     A preview gets those of its `move`, and leaves their questions open.
     """
@@ -51,10 +66,11 @@ def checks_of(request: BaseModel) -> Checks:
     if isinstance(move := given.get("move"), BaseModel):
         return replace(checks_of(move), open=[])
     ids = frozenset(x for name in ("confirmed", *_ID_LISTS) for x in given.get(name) or ())
-    if given.get("confirmed") is not None:
-        return Checks(ids, open=[])
+    token, seen = given.get("version_token"), given.get("seen")
+    if token or given.get("confirmed") is not None:
+        return Checks(ids, open=[], version_token=token, seen=seen)
     flags = {name: given[name] not in (None, False) for name in _FLAGS if name in given}
     only = {*_QUESTIONS}.difference(*(_FLAGS[name] for name in flags))
     only.update(*(_FLAGS[name] for name, is_set in flags.items() if is_set))
     is_sure = given.get("sure") or given.get("with_letters") is not None
-    return Checks(ids, frozenset(only - _QUESTIONS if is_sure else only))
+    return Checks(ids, frozenset(only - _QUESTIONS if is_sure else only), seen=seen)

@@ -146,6 +146,9 @@ class Request(Message, Generic[Reply]):
 class Command(Request[Reply], Generic[Reply]):
     """A request that changes state and carries an idempotency key."""
 
+    cannot_conflict: ClassVar[str] = ""
+    """Why this action on a case, order, incident or notice is not `Versioned`."""
+
 
 class Query(Request[Reply], Generic[Reply]):
     """A read-only request, which is safe to retry."""

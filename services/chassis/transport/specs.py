@@ -60,14 +60,14 @@ class OperationSpec:
         return hasattr(self.function, "autocommit")
 
     def run(self, request: Request[Any], work: Work) -> BaseModel:
-        """Enforce the request's access, step-up and questions around the function."""
+        """Enforce the request's access, step-up and checks around the function."""
         self.request.access.ensure(work.actor)
         if self.request.step_up:
             self.check_step_up(work, self.request.step_up)
-        work.checks = checks = checks_of(request)
+        work.request, work.checks = request, checks_of(request)
         reply = self.function(request, work)
         if request.mutates:
-            checks.ensure_none_open()
+            work.checks.ensure_passed()
         return reply
 
 

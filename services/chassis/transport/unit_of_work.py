@@ -140,8 +140,8 @@ class UnitOfWork(DependencyProvider):
         if not call.key:
             raise InvalidRequest(errors=[FieldError(field="Idempotency-Key", code="missing")])
         body = call.body
-        if request.looked_up:
-            body = request.model_dump_json(exclude=set(request.looked_up)).encode()
+        if request.looked_up or getattr(request, "version_token", None):  # new after a reload
+            body = request.model_dump_json(exclude={*request.looked_up, "version_token"}).encode()
         with begin(actor, trace=call.trace) as work:
             claim = idempotency.claim(work, spec.name, call.key, body)
             if claim.reply is not None:

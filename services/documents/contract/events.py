@@ -187,6 +187,10 @@ class TextWithheld(Event):
     """The `CaseRecord.source` of each shielded record."""
     passages: list[str]
     """The entries' free text, as `passages_of` returns it."""
+    phrases: list[str] = []
+    """The entries' `phrases_of`. Only the applicant may read a text that quotes them."""
+    unpublished_phrases: list[str] = []
+    """Those of every shielded entry, whatever its scope. Staff are asked before they quote one."""
 
 
 class JournalKept(Event):

@@ -3,9 +3,47 @@
 from __future__ import annotations
 
 import hashlib
+import re
+import unicodedata
+
+_SENTENCE_END = re.compile(r"[.!?:;]\s|\n")
+_PHRASE_WORDS = 5
+_PHRASE_LETTERS = 10
 
 
 def passages_of(*texts: str) -> frozenset[str]:
     """Return a hash of each non-empty line, ignoring differences in white space."""
     lines = (" ".join(line.split()) for text in texts for line in text.splitlines())
     return frozenset(hashlib.sha256(line.encode()).hexdigest()[:32] for line in lines if line)
+
+
+def phrases_of(*texts: str) -> frozenset[str]:
+    """Return hashes by which a quotation is recognised: of every five words, and short sentences.
+
+    A sentence of one word or under ten letters, such as «32 mm», is too common to be a quotation.
+    """
+    sentences = [_words(each) for text in texts for each in _SENTENCE_END.split(text)]
+    return frozenset(
+        _hash(run)
+        for words in sentences
+        for run in _runs(words, min(len(words), _PHRASE_WORDS))
+        if len(run) > 1 and len("".join(run)) >= _PHRASE_LETTERS
+    )
+
+
+def quoted_in(text: str, phrases: frozenset[str]) -> frozenset[str]:
+    """Return the `phrases` that the text repeats, whatever its case and punctuation."""
+    words = _words(text) if phrases else []
+    return phrases & {_hash(x) for size in range(2, _PHRASE_WORDS + 1) for x in _runs(words, size)}
+
+
+def _words(text: str) -> list[str]:
+    return re.findall(r"\w+", unicodedata.normalize("NFKC", text).casefold())
+
+
+def _runs(words: list[str], size: int) -> list[list[str]]:
+    return [words[at : at + size] for at in range(len(words) - size + 1)]
+
+
+def _hash(words: list[str]) -> str:
+    return hashlib.sha256(" ".join(words).encode()).hexdigest()[:16]

@@ -102,6 +102,8 @@ class ShieldingView(Shield):
     # Less strict than `Shield`, because earlier releases stored values under looser rules.
     reason: str = Field(min_length=3, max_length=1000)
     ends_on: date | None = None
+    applicant_only: bool = False
+    """Whether, with the scope `public`, the document is also hidden from the other firms."""
     restriction: str
     ends_at: datetime | None
     shielded_at: datetime

@@ -8,7 +8,7 @@ from functools import cached_property
 from string import digits
 from typing import Any
 
-from services.documents.contract.passages import passages_of
+from services.documents.contract.passages import passages_of, phrases_of, quoted_in
 from services.documents.contract.types import LetterKind, RecordKind
 
 _WRITTEN_FIELDS = {
@@ -21,7 +21,7 @@ _WRITTEN_FIELDS = {
     "repair_order": ("text",),
 }
 _COMPOSED_BY_STAFF = ("deficiency", "decision", "statement", "acceptance")
-"""Letters that share standard texts with each other, and repeat only their own other versions."""
+"""Letters that the portal copies no other entry's text into. Staff may quote one in them."""
 
 
 @dataclass(frozen=True)
@@ -38,7 +38,7 @@ class GeneratedText:
 
         Applications and messages have none, because they are recognised by their source.
         """
-        if self.record in ("application", "message", "internal"):
+        if self.record in ("application", "message", "internal") or self.letter == "receipt":
             return frozenset()
         return passages_of(*self._written_texts())
 
@@ -55,8 +55,17 @@ class GeneratedText:
             return self.written | passages_of(*labels, *unnumbered)
         return self.written
 
+    @cached_property
+    def phrases(self) -> frozenset[str]:
+        """The fingerprints by which a quotation of this document is recognised."""
+        return frozenset() if self.letter == "receipt" else phrases_of(*self._written_texts())
+
+    def quoted(self, phrases: frozenset[str]) -> frozenset[str]:
+        """Return the `phrases` that somebody has typed in this document."""
+        return frozenset().union(*(quoted_in(text, phrases) for text in self._written_texts()))
+
     def repeats(self, entry: GeneratedText) -> bool:
-        """Return whether this document reveals something that was written in `entry`."""
+        """Return whether the portal has copied something from `entry` into this document."""
         client = self.content.get("client") or {}
         if entry.record == "application" and self.letter == "receipt":
             return True
@@ -96,6 +105,9 @@ class GeneratedText:
             yield from (value for _, value in self._blocks("rows"))
             return
         yield from (content.get(name, "") for name in _WRITTEN_FIELDS.get(self.letter or "", ()))
+        if self.letter == "receipt":  # the application's answers, as a job or as a layout
+            rows = self._blocks("rows") if "body" in content else content["summary"]
+            yield from (value for _, value in rows)
         yield from content.get("conditions", ())
         yield from (item["text"] for item in content.get("items", ()))
 

@@ -8,10 +8,11 @@ from typing import Literal
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.documents.contract.events import TextWithheld
-from services.documents.contract.types import Shield, ShieldScope
+from services.documents.contract.types import Shield
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.journal.store import repetitions
 from services.documents.model import CaseAccess, Document
+from services.documents.model.shieldings import Reach
 
 
 def shield_with_letters(
@@ -20,9 +21,9 @@ def shield_with_letters(
     """Shield a document and the `chosen` ones that reveal it; None chooses them all."""
     work, current = document.work, document.shielding
     cause = repetitions.find_cause(work.session, document.row, work.now)
-    must_stay_hidden = current and cause and current.scope == cause.terms.scope == "party"
-    if must_stay_hidden and shield.scope == "public":
-        document.shield(shield.model_copy(update={"scope": "party"}), widened=True)
+    needed = min(current.reach, cause.reach) if current and cause else Reach.PUBLIC
+    if needed > Reach.PUBLIC and shield.scope == "public":
+        _widen(document, shield, needed)
     else:
         document.shield(shield)
     shield_revealing(work, document.row, shield, chosen)
@@ -38,17 +39,15 @@ def shield_revealing(
     long as the entry is hidden from firms.
     """
     _lock_case(work, entry.case_id)  # a letter that is being issued is seen here, or sees this
-    for row in repetitions.list_revealing(work.session, entry, shield.scope):
+    for row, reach in repetitions.list_revealing(work.session, entry, shield.scope).items():
         if chosen is not None and row.id not in chosen:
             continue
         letter = LockedDocument.lock(work, row)
         current = letter.shielding
-        if current is not None and (current.scope == "party" or shield.scope == "public"):
-            continue
-        if current is None or current.along:
-            _shield_along(letter, shield, shield.scope)
-        else:
-            letter.shield(current.terms(scope="party"), widened=True)
+        if current is None or (current.along and current.reach < reach):
+            _shield_along(letter, shield, reach)
+        elif current.reach < reach:
+            _widen(letter, current.terms(), reach)
 
 
 def shield_new(work: Work, case_id: str, document_ids: Collection[str]) -> None:
@@ -62,9 +61,10 @@ def shield_new(work: Work, case_id: str, document_ids: Collection[str]) -> None:
     for document_id in document_ids:
         row = work.session.get_one(Document, document_id)
         if cause := repetitions.find_cause(work.session, row, work.now):
-            same_scope = cause.is_repeated or row.record == "application"
-            scope = cause.terms.scope if same_scope else "public"
-            _shield_along(LockedDocument.lock(work, row), cause.terms, scope)
+            reach = (
+                cause.reach if cause.is_repeated or row.record == "application" else Reach.PUBLIC
+            )
+            _shield_along(LockedDocument.lock(work, row), cause.terms, reach)
     publish_withheld(work, case_id)
 
 
@@ -76,14 +76,14 @@ def relax_letters(
     for row in repetitions.list_dependent(work.session, case_id):
         letter = LockedDocument.lock(work, row)
         current, cause = letter.shielding, repetitions.find_cause(work.session, row, work.now)
-        if current is None or (cause and cause.terms.scope == "party"):
+        if current is None or (cause and cause.reach >= current.reach):
             continue
         if current.widened:
-            letter.shield(current.terms(scope="public"))
-        elif current.along and cause is None:
+            _widen(letter, current.terms(), cause.reach if cause else Reach.PUBLIC)
+        elif cause:
+            _shield_along(letter, cause.terms, cause.reach)
+        else:
             letter.lift_shielding(why, by=by, reason=reason)
-        elif current.along and cause and current.scope == "party":
-            _shield_along(letter, cause.terms, "public")
     publish_withheld(work, case_id)
 
 
@@ -97,8 +97,7 @@ def end(
     work, current = document.work, document.shielding
     cause = repetitions.find_cause(work.session, document.row, work.now)
     if current and cause and (why == "ended" or not current.along):
-        scope = cause.terms.scope if current.scope == "party" else "public"
-        _shield_along(document, cause.terms, scope)
+        _shield_along(document, cause.terms, min(current.reach, cause.reach))
     else:
         document.lift_shielding(why, by=by, reason=reason)
 
@@ -107,7 +106,7 @@ def publish_withheld(work: Work, case_id: str, *, again: bool = False) -> None:
     """Publish what firms may not read on the case, if that has changed or `again` is set."""
     case = _lock_case(work, case_id)
     found = repetitions.find_withheld(work.session, case_id)
-    last = case.withheld or {"revision": 0, "sources": [], "passages": []}
+    last = {"revision": 0, **{name: [] for name in found}, **(case.withheld or {})}
     if again or last != last | found:
         case.withheld = {**found, "revision": last["revision"] + 1}
         work.emit(TextWithheld(case_id=case_id, **case.withheld), utility=case.utility)
@@ -118,9 +117,18 @@ def _lock_case(work: Work, case_id: str) -> CaseAccess:
     return work.session.get_one(CaseAccess, case_id, with_for_update=True, populate_existing=True)
 
 
-def _shield_along(letter: LockedDocument, cause: Shield, scope: ShieldScope) -> None:
+def _shield_along(letter: LockedDocument, cause: Shield, reach: Reach) -> None:
     """Apply an entry's terms to another document. Only a title that the portal wrote is public."""
     row = letter.row
     is_generated = (row.letter or row.record) and row.amended_at is None
-    own = {"scope": scope, "public_title": row.title[:200] if is_generated else ""}
-    letter.shield(cause.model_copy(update=own), along=True)
+    title = {"public_title": row.title[:200] if is_generated else ""}
+    _shield(letter, cause.model_copy(update=title), reach, along=True)
+
+
+def _widen(letter: LockedDocument, own: Shield, reach: Reach) -> None:
+    _shield(letter, own, reach, widened=reach > Reach.PUBLIC)
+
+
+def _shield(letter: LockedDocument, terms: Shield, reach: Reach, **how: bool) -> None:
+    scope = {"scope": "party" if reach == Reach.ALL_FIRMS else "public"}
+    letter.shield(terms.model_copy(update=scope), applicant_only=reach == Reach.OTHER_FIRMS, **how)

@@ -180,14 +180,14 @@ class LockedDocument:
         self._emit("accepted", accepted)
         self._emit_public_file_inspected(None)
 
-    def shield(self, shield: Shield, *, along: bool = False, widened: bool = False) -> None:
-        """Shield the document. `Shielding` explains `along` and `widened`.
+    def shield(self, shield: Shield, **how: bool) -> None:
+        """Shield the document. `Shielding` explains `along`, `widened` and `applicant_only`.
 
         Any previous shielding is closed and retained as history. Firms get an event only if their
         access changes.
         """
         was_hidden = self.is_hidden
-        self._replace_shielding(shield, along=along, widened=widened)
+        self._replace_shielding(shield, **how)
         if was_hidden and not self.is_hidden:
             self._show_to_firms("lifted", self.work.actor, "")
         if was_hidden or not self.is_hidden:
@@ -234,9 +234,7 @@ class LockedDocument:
         self.row.followed_up_by = self.work.actor.name
         self._emit_to_staff("followed_up")
 
-    def _replace_shielding(
-        self, shield: Shield, *, along: bool = False, widened: bool = False
-    ) -> None:
+    def _replace_shielding(self, shield: Shield, **how: bool) -> None:
         work = self.work
         self._close_shielding(work.actor, "changed")
         self.shielding = Shielding(
@@ -250,8 +248,7 @@ class LockedDocument:
             ends_at=ends_at(shield.ends_on),
             scope=shield.scope,
             public_correspondent=shield.public_correspondent,
-            along=along,
-            widened=widened,
+            **dict.fromkeys(("along", "widened", "applicant_only"), False) | how,
             apply_at=null(),
             shielded_at=work.now,
             shielded_by_id=work.actor.user_id,

@@ -11,7 +11,7 @@ from services.documents.model.archive import (
 from services.documents.model.base import Base
 from services.documents.model.cases import CaseAccess
 from services.documents.model.contents import PagePicture, StoreCheck, StoreFault, VirusCheck
-from services.documents.model.documents import Document, Shielding, Upload
+from services.documents.model.documents import Document, Upload
 from services.documents.model.journal import (
     EntryCorrection,
     JournalCounter,
@@ -20,6 +20,7 @@ from services.documents.model.journal import (
 )
 from services.documents.model.letters import Firm, LetterJob, LetterWording, Utility
 from services.documents.model.retention import Disposal, RetentionRule
+from services.documents.model.shieldings import Shielding
 
 __all__ = [
     "AccessRequest",

@@ -1,4 +1,4 @@
-"""Models of documents, uploads and shieldings."""
+"""Models of documents and uploads."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
-from services.documents.catalogue import kinds, legal_bases
+from services.documents.catalogue import kinds
 from services.documents.contract.parts import part_count
 from services.documents.contract.surveys import SurveyView
 from services.documents.contract.types import (
@@ -25,13 +25,11 @@ from services.documents.contract.types import (
     Posting,
     RecordKind,
     RejectionReason,
-    Shield,
-    ShieldingView,
-    ShieldScope,
     UploadView,
 )
 from services.documents.files.rules import filenames
 from services.documents.model.base import Base
+from services.documents.model.shieldings import Shielding
 
 NEUTRAL_TITLE = "Vedlegg"
 ENTRY_WORDS = "journal_words(title, correspondent, filename)"
@@ -321,70 +319,4 @@ class Document(Base):
             posted_on=self.posted_on,
             shielding=shielding.view() if shielding else None,
             survey=SurveyView.model_validate(self.survey) if self.survey else None,
-        )
-
-
-class Shielding(Base):
-    """A record of why a document is hidden from the public, and possibly from firms.
-
-    Lifted shieldings are retained as history.
-    """
-
-    __tablename__ = "shielding"
-    __table_args__ = (
-        Index(
-            "uq_shielding_document_id",
-            "document_id",
-            unique=True,
-            postgresql_where=text("lifted_at IS NULL"),
-        ),
-        Index("ix_shielding_ends_at", "ends_at", postgresql_where=text("lifted_at IS NULL")),
-    )
-
-    id: Mapped[str] = mapped_column(primary_key=True)
-    utility: Mapped[str]
-    document_id: Mapped[str]
-    basis: Mapped[str]
-    reason: Mapped[str]
-    public_title: Mapped[str]
-    ends_on: Mapped[date | None]
-    ends_at: Mapped[datetime | None]
-    """The expiry instant: midnight after `ends_on`."""
-    along: Mapped[bool] = mapped_column(default=False)
-    """Whether the document is shielded only because it reveals another entry."""
-    scope: Mapped[ShieldScope] = mapped_column(default="party", server_default="party")
-    public_correspondent: Mapped[bool] = mapped_column(default=False, server_default="false")
-    """Whether the public journal may show the sender or recipient."""
-    widened: Mapped[bool] = mapped_column(default=False, server_default="false")
-    """Whether this is a letter's own `public` shielding, which has the scope `party` only while
-    the letter mentions a file that is hidden from firms.
-    """
-    apply_at: Mapped[datetime | None] = mapped_column(server_default="epoch")
-    """When a periodic task is to apply it to the entry's text; set only for earlier releases."""
-    shielded_at: Mapped[datetime]
-    shielded_by_id: Mapped[str]
-    shielded_by_name: Mapped[str]
-    lifted_at: Mapped[datetime | None]
-    lifted_by_id: Mapped[str | None]
-    lifted_by_name: Mapped[str | None]
-    lifted_because: Mapped[str | None]
-
-    def terms(self, **changes: Any) -> Shield:
-        """Return the shielding's terms with `changes`. Stored values are not validated again."""
-        stored = {name: getattr(self, name) for name in Shield.model_fields}
-        return Shield.model_construct(**{**stored, **changes})
-
-    def view(self) -> ShieldingView:
-        """Return the shielding's view for staff."""
-        return ShieldingView(
-            basis=self.basis,
-            restriction=legal_bases.restriction(self.basis),
-            reason=self.reason,
-            public_title=self.public_title,
-            scope=self.scope,
-            public_correspondent=self.public_correspondent,
-            ends_on=self.ends_on,
-            ends_at=self.ends_at,
-            shielded_at=self.shielded_at,
-            shielded_by=self.shielded_by_name,
         )

@@ -80,7 +80,9 @@ def readable_by(actor: Actor) -> ColumnElement[bool]:
     own = and_(previously_had_by(actor), Document.firm_id == actor.firm_id)
     seen = or_(visible_to(actor), own)
     if actor.audience == "contractor":
-        seen = and_(seen, shown_to_firms())
+        seen = and_(
+            seen, shown_to_firms(), shown_to_parties() | (CaseAccess.firm_id == actor.firm_id)
+        )
     sent = and_(Document.sent_at.is_not(None), Document.removed_at.is_(None))
     return or_(and_(sent, seen), and_(visible_to(actor), is_unsent_of(actor)))
 
@@ -119,6 +121,12 @@ def shown_to_firms() -> ColumnElement[bool]:
     sent = and_(Document.journal_type.in_(("I", "U")), Document.state == "accepted")
     hidden = _is_shielded_from_firms(Document.id)
     return and_(or_(theirs, sent), ~hidden, _is_not_obsolete_redaction())
+
+
+def shown_to_parties() -> ColumnElement[bool]:
+    """Filter out the documents that, among firms, only the applicant may see."""
+    active = Shielding.document_id == Document.id, Shielding.lifted_at.is_(None)
+    return ~exists().where(*active, Shielding.applicant_only)
 
 
 def _is_shielded_from_firms(document_id: InstrumentedAttribute[Any]) -> ColumnElement[bool]:

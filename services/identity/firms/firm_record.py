@@ -96,7 +96,7 @@ class FirmRecord:
         """Queue a firm for the utility's approval. The caller holds the firm's lock.
 
         A rejected firm may reapply. Without a `profile` it continues as it was. With one, nothing
-        of the rejected application remains, since a stranger may have made it. Raises FirmKnown.
+        of the rejected application remains, since an outsider may have made it. Raises FirmKnown.
         """
         ensure_may_register(work, firm.orgnr, utility)
         known = firms.find(work.session, firm.firm_id, utility)

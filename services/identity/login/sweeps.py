@@ -34,7 +34,7 @@ def send_reset_links(work: Work) -> int:
     """Email links for queued password reset requests; return the number of requests processed.
 
     Skips unknown and rate-limited addresses. A repeat within a minute is also skipped, since it
-    would invalidate the link that was just sent. A deactivated user needs the password to be told
+    would invalidate the link that was just sent. A deactivated user needs the password to learn
     at login how to return.
     """
     requests = resets.take_requests(work.session)

@@ -22,7 +22,7 @@ from services.notify.directory import store as contacts
 def send(work: Work, gathered: Sequence[Gathered]) -> int:
     """Queue one person's items as one mail for each firm and utility; return the number of items.
 
-    An item to which the person has lost the right goes to whoever has it now.
+    An item to which the person has lost the right goes to its present holder.
     """
     digests: defaultdict[tuple[str, str], list[Gathered]] = defaultdict(list)
     for each in gathered:
@@ -34,7 +34,7 @@ def send(work: Work, gathered: Sequence[Gathered]) -> int:
 
 
 def pass_on(work: Work, person_id: str) -> None:
-    """Send the items to which the person has lost the right to whoever has it now."""
+    """Send the items to which the person has lost the right to their present holders."""
     for each in preferences.lock_gathered(work.session, person_id):
         if not readdress(work, _as_delivery(work, each)):
             work.session.delete(each)

@@ -28,7 +28,7 @@ def ask_next(work: Work, row: Incident) -> None:
         return
     row.escalate_at, row.rung_steps = work.now + step.wait, row.rung_steps + 1
     row.asked_phone = step.phone
-    cancel_calls(work, [row.reference])  # to whoever was asked before
+    cancel_calls(work, [row.reference])  # to a colleague who was asked earlier
     name = Officer.with_phone(work, row.utility, step.phone).name
     LockedIncident(work, row).note("ask_colleague", name, by="")
     ask_to_take_over(work, row, step.phone, word("colleague", "nb"))

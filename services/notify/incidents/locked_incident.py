@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import partial
 from typing import Self
 
 from services.chassis.db.work import Work
@@ -15,6 +16,7 @@ from services.notify.contract.events.incidents import (
 )
 from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
 from services.notify.delivery.messages.catalogue import word
+from services.notify.incidents import versions
 from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.pager import cancel_calls
@@ -59,12 +61,14 @@ class LockedIncident:
     def load(cls, work: Work, reference: str, *, whole: bool = True) -> Self:
         """Lock an incident for a duty officer. With `whole`, lock the incident it was merged into.
 
-        Raises IncidentNotFound (also for another utility's).
+        Raises IncidentNotFound (also for another utility's), Outdated.
         """
         found = find_incident(work, reference)
         row = incidents.lock(work.session, found.part_of or reference if whole else reference)
         if row is None:
             raise IncidentNotFound
+        for each in (row.reference, reference):
+            work.checks.ensure_current(each, partial(versions.changes_since, work, each))
         return cls(work, row)
 
     @property

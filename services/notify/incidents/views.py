@@ -21,7 +21,7 @@ from services.notify.contract.types.incidents import (
 )
 from services.notify.contract.types.logbook import LoggedIncident
 from services.notify.directory import store as contacts
-from services.notify.incidents import water
+from services.notify.incidents import versions, water
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.rules.transitions import next_step, open_steps
 from services.notify.incidents.store import incident_list, incident_log, incidents
@@ -99,6 +99,7 @@ def whole_view(session: Session, incident: Incident, *, reader: str, at: datetim
     return IncidentView(
         **dict(view(incident, parts, counts.get(incident.source, 0))),
         version=version(incident),
+        version_token=versions.token_of(session, incident.reference),
         report=report,
         lat=next((each.lat for each in places if each.lat is not None), None),
         lon=next((each.lon for each in places if each.lon is not None), None),
@@ -135,7 +136,7 @@ def _notices(session: Session, references: Sequence[str], at: datetime) -> list[
 
 
 def version(incident: Incident) -> str:
-    """Return a version hash of the incident's editable fields."""
+    """Return the value for the deprecated `seen`: a hash of the editable fields."""
     written = ("report", "severity", "facts")
     return version_of({name: getattr(incident, name) for name in written})
 

@@ -163,6 +163,10 @@ class Life:
         self.do("staff", ProposeDecision(**self.on, **proposal, legal_basis="Vilkårene", sure=True))
 
     def decide(self):
+        model = self.model
+        model.decided_on |= {
+            x for x in model.answers.values() if not model.secrecy(model.applicant, x)
+        }
         self.do("approver", DecideCase(**self.on), *self.proposed)
         for text, kind in zip(self.proposed, ("decision", "condition"), strict=False):
             text.kind = kind

@@ -58,6 +58,8 @@ class Model:
     """The scope of each shielded entry."""
     locked_out: set[str] = field(default_factory=set)
     placed_by: dict[str, str] = field(default_factory=dict)
+    decided_on: set[Text] = field(default_factory=set)
+    """The answers that a decision may have, and that the applicant retains with it."""
     is_disposed: bool = False
     owner_contact: str = ""
     owner_answers: list[OwnerAnswer] = field(default_factory=list)
@@ -133,4 +135,6 @@ class Model:
             return True
         if self.secrecy(reader, text) == "foreign" and "document" in route:
             return True  # the application and the letters are as they were sent
+        if self.secrecy(reader, text) == "shielded" and self.standing(reader) == "applicant":
+            return text in self.decided_on and "document" in route
         return self.secrecy(reader, text) is None

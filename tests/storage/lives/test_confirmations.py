@@ -4,21 +4,32 @@ from __future__ import annotations
 
 import re
 from datetime import time
+from pathlib import Path
 
 import pytest
 
+import services
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations import orders
+from services.cases.contract.operations.absences import AddAbsence
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    CheckItem,
+    DeliverCompletion,
+)
 from services.cases.contract.operations.decisions import ProposeDecision
 from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.dialogue import SendMessage, SettleQuestion
-from services.cases.contract.operations.endings import CloseCase, ExtendCase
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ExtendCase
 from services.cases.contract.operations.meters import ReportMeterWork
-from services.cases.contract.operations.staff_cases import IssueRepairOrder
+from services.cases.contract.operations.staff_cases import IssueRepairOrder, RegisterCase
 from services.cases.contract.types.orders import WantedTime
+from services.chassis.messages import released_checks
 from services.documents.contract.operations import ShieldDocument
+from services.identity.contract.operations.staff import ChangeStaffRoles
 from tests.storage.lives.life import DAYS
-from tests.storage.lives.other_cases import days
+from tests.storage.lives.other_cases import PLACE, TO, days
+from tests.storage.lives.town import ROLES
 
 
 def shut_off(life, day=DAYS[0]):
@@ -37,6 +48,7 @@ def water_left_off(life, day=DAYS[0]):
 
 
 # Each yields a request that raises its question, and then one that raises it about other facts.
+# A question about a plain yes or no, or about the request's own order, has no other facts.
 
 
 def question_open(life):
@@ -106,21 +118,143 @@ def sent_to_firm(life):
         yield ShieldDocument(document_id=letter.document_id, **terms)
 
 
+def quotes_shielded(life):
+    life.message("a")
+    life.shield(life.last("message").entry)
+    for start in ("Dere skriver", "Som dere vet"):
+        yield SendMessage(**life.on, kind="notice", text=f"{start}: {life.last('message')}")
+
+
+def objections(life):
+    for _ in range(2):
+        life.do("a", SendMessage(**life.on, kind="notice", text="Ny trasé"))
+        yield ProposeDecision(**life.on, outcome="approved", text="Godkjent")
+
+
+def area(life):
+    for kommunenr in ("0301", "5001"):
+        values = {"properties": [PLACE | {"kommunenr": kommunenr}]}
+        yield RegisterCase(type="RORM", channel="paper", received_on=days(0), values=values, **TO)
+
+
+def set_roles(life, who, *roles):
+    life.do("staff", ChangeStaffRoles(person_id=life.town.people[who], roles=roles))
+    life.town.refresh("staff")
+
+
+def approvers_away(life):
+    set_roles(life, "staff", *ROLES["staff"], "approver")
+    people = {"person_id": life.town.people["approver"], "stand_in_id": life.town.people["staff"]}
+    life.do("staff", AddAbsence(**people, starts_on=days(0), ends_on=days(9)))
+    yield ProposeDecision(**life.on, outcome="approved", text="Godkjent")
+
+
+def nobody_decides(life):
+    set_roles(life, "staff", *ROLES["staff"], "approver")
+    set_roles(life, "approver", "archivist")
+    yield ProposeDecision(**life.on, outcome="approved", text="Godkjent")
+
+
+def work_not_done(life):
+    life.approve()
+    yield CloseCase(**life.on)
+
+
+def water_off(life):
+    for day in DAYS[:2]:
+        turn_on = water_left_off(life, day)
+        life.do("staff", orders.RejectOrder(order_id=turn_on, reason="Frost", sure=True))
+        yield CloseCase(**life.on)
+        life.order("a", "turn_on", day)
+        turn_on = {"order_id": next(x.order_id for x in life.case.orders if x.status == "sent")}
+        life.do("staff", orders.AcceptOrder(**turn_on))
+        life.do("staff", orders.CompleteOrder(**turn_on))
+
+
+def turn_on_pending(life):
+    water_left_off(life)
+    for item in life.case.checklist.items:
+        life.do("staff", CheckItem(**life.on, item=item.item, approved=True, reason="Unødvendig"))
+    life.do("a", DeliverCompletion(**life.on))
+    yield ApproveDocumentation(**life.on)
+
+
+def not_in_order(life):
+    life.approve()
+    for day in DAYS[:2]:
+        life.order("a", "inspection", day)
+        on = {"order_id": life.case.orders[-1].order_id}
+        life.do("staff", orders.AcceptOrder(**on))
+        life.do("staff", orders.ReportFault(**on, reason="For grunt"))
+        yield CloseCase(**life.on)
+
+
+def water_stays_off(life):
+    yield orders.RejectOrder(order_id=water_left_off(life), reason="Frost")
+
+
+def who_turns_on(life):
+    yield orders.CancelOrder(order_id=water_left_off(life), reason="Eieren")
+
+
+def document_not_sent(life):
+    yield CloseCase(case_id=life.others.register("VAKART").case_id)
+
+
+def dispensation_open(life):
+    yield AcceptNotice(case_id=life.others.register("RORM", needs_dispensation=True).case_id)
+
+
+def meter_in_doubt(life):
+    life.others.swap_meter()
+    for number in ("777", "888"):
+        numbers = {"old_meter_number": number, "new_meter_number": f"9{number}"}
+        done = {"fitted_on": str(days(-4)), "old_meter_reading": 600}
+        case = life.others.register("VMAL", meter_work="replace", **done, **numbers)
+        yield AcceptNotice(case_id=case.case_id)
+
+
+def meter_answer(life):
+    life.others.swap_meter()
+    for number in ("777", "888"):
+        yield ReportMeterWork(case_id=next(iter(life.others.swaps)), old_meter_number=number)
+
+
+def meter_job_repeated(life):
+    life.others.swap_meter()
+    life.others.meter -= 1
+    life.others.swap_meter()
+    yield ReportMeterWork(case_id=[*life.others.swaps][-1])
+
+
 QUESTIONS = [
-    *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage),
-    *(before_window, meter_date_early, owner_may_comment, sent_to_firm),
+    *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
+    *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),
+    *(objections, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
+    *(not_in_order, water_stays_off, who_turns_on, document_not_sent, dispensation_open),
+    *(meter_in_doubt, meter_answer, meter_job_repeated),
 ]
 
 
 def send(life, request, confirmed):
-    who = "approver" if isinstance(request, IssueRepairOrder) else "staff"
+    who = {IssueRepairOrder: "approver", orders.CancelOrder: "a"}.get(type(request), "staff")
     life.call(who, request.model_copy(update={"confirmed": [*confirmed]}))
 
 
 def asked(life, request, confirmed):
     with pytest.raises(RemoteRefusal) as refusal:
         send(life, request, confirmed)
-    return {each.code: each.facts["question"] for each in refusal.value.errors}
+    return {each.facts["fingerprint"] for each in refusal.value.errors}
+
+
+def checks(fingerprints):
+    return {each.partition(":")[0] for each in fingerprints}
+
+
+def test_every_question_is_in_the_table():
+    source = "".join(each.read_text() for each in Path(services.__file__).parent.rglob("*.py"))
+    named = {*re.findall(r'Question\(\s*"(\w+)"', source), *released_checks._QUESTIONS}
+    assert named <= {each.__name__ for each in QUESTIONS}
 
 
 @pytest.mark.parametrize("question", QUESTIONS)
@@ -128,14 +262,16 @@ def test_a_confirmation_holds_for_that_question_about_those_facts(life, question
     requests, code = question(life), question.__name__
     request = next(requests)
     first = asked(life, request, [])
-    others = [value for each, value in first.items() if each != code]
-    assert asked(life, request, others).keys() == {code}
-    assert code in asked(life, request.model_copy(update={"sure": True}), [])
+    own = {each for each in first if each.startswith(f"{code}:")}
+    misplaced = {each.replace(code, other.__name__) for each in own for other in QUESTIONS} - own
+    assert checks(asked(life, request, first - own | misplaced | {f"{code}:other"})) == {code}
+    assert code in checks(asked(life, request.model_copy(update={"sure": True}), []))
 
-    request = next(requests)
-    second = asked(life, request, first.values())
-    assert code in second
-    send(life, request, [*first.values(), *second.values()])
+    second = set()
+    if changed := next(requests, None):
+        request, second = changed, asked(life, changed, first)
+        assert code in checks(second)
+    send(life, request, first | second)
 
 
 def test_closing_asks_about_water_that_was_shut_off_while_the_page_was_open(life):

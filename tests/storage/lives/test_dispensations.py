@@ -10,11 +10,11 @@ ASKED = {"needs_dispensation": True, "dispensation_rule": "5.2", "dispensation_r
 @pytest.mark.parametrize("place", ["case", "queue"])
 def test_one_press_does_not_accept_it(life, place):
     case = life.town.submit("RORM", **ASKED)
-    path, seen = f"/saker/{case.case_id}", life.others.reload(case).updated_at.isoformat()
+    path, token = f"/saker/{case.case_id}", life.others.reload(case).version_token
     if place == "case":
-        answer = life.town.post(f"{path}/til-etterretning", {"seen": seen})
+        answer = life.town.post(f"{path}/til-etterretning", {"version_token": token})
     else:
-        form = {"do": "accept", "case_ids": case.case_id, f"seen.{case.case_id}": seen}
+        form = {"do": "accept", "case_ids": case.case_id, f"token.{case.case_id}": token}
         answer = life.town.post("/", form)
 
     assert life.others.reload(case).status == "received"

@@ -299,9 +299,7 @@ def test_a_dismissed_or_differing_repeat_waits_for_staff_when_the_first_is_undon
 def test_a_stale_form_does_not_revert_a_colleagues_correction(life):
     case = accept(life, on_paper(life))
     page = life.town.get("staff", f"/saker/{case.case_id}").text.partition('/maler"')[2]
-    stale = {
-        "seen": "".join(re.findall(r'name="seen" value="(\w+)"', page.partition("</form>")[0]))
-    }
+    stale = {"version_token": re.search(r'name="version_token" value="(.*?)"', page)[1]}
     life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=677))
 
     form = stale | {"old_meter_reading": "600", "done_on": str(days(-4))}

@@ -7,10 +7,14 @@ import re
 
 import pytest
 
+from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.decisions import ProposeDecision, TakeBackProposal
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import GetCase
+from services.notify.contract.operations.public_notices import WritePublicNotice
+from services.notify.contract.operations.reporting import WriteDownReport
+from tests.storage.lives.life import DAYS
 
 
 def assigned(life, code):
@@ -29,7 +33,7 @@ def value_of(name, page):
 def test_a_proposal_or_statement_is_refused_and_retains_its_text(life, code, slug):
     case = assigned(life, code)
     firm_writes(life, case)
-    form = {"outcome": "approved", "text": "Min vurdering", "seen": case.updated_at.isoformat()}
+    form = {"outcome": "approved", "text": "Min vurdering", "version_token": case.version_token}
     page = life.town.post(f"/saker/{case.case_id}/{slug}", form)
     assert (page.status_code, "Min vurdering</textarea>" in page.text) == (409, True)
 
@@ -39,11 +43,11 @@ def test_after_a_conflict_the_approver_must_choose_the_outcome_again(life):
     case = life.others.call(ProposeDecision(**on, outcome="approved", text="I orden"))
     firm_writes(life, case)
     path, form = f"/saker/{case.case_id}/vedtak", {"text": "For grunt", "legal_basis": "§ 3"}
-    outdated = {**form, "outcome": "refused", "seen": case.updated_at.isoformat()}
+    outdated = {**form, "outcome": "refused", "version_token": case.version_token}
     page = life.town.post(path, outdated, who="approver")
     assert page.status_code == 409
 
-    form["seen"] = value_of("seen", page)
+    form["version_token"] = value_of("version_token", page)
     form["confirmed_objections"] = value_of("confirmed_objections", page)
     page = life.town.post(path, form, who="approver")
     assert life.others.call(GetCase(**on)).status == "awaiting_approval"
@@ -78,8 +82,8 @@ def test_a_proposal_that_was_replaced_on_an_open_page_is_not_issued_by_one_press
         live = re.search(r'id="direkte"[^>]*hx-get="([^"]*)"', page.text)[1]
         page = life.town.get("approver", html.unescape(live))
 
-    seen = re.search(r'name="seen"\s+value="([^"]*)"', decision_form(page))[1]
-    form = {"outcome": "refused", "text": "For grunt", "legal_basis": "§ 3", "seen": seen}
+    seen = re.search(r'name="version_token"\s+value="([^"]*)"', decision_form(page))[1]
+    form = {"outcome": "refused", "text": "For grunt", "legal_basis": "§ 3", "version_token": seen}
     assert life.town.post(f"/saker/{on['case_id']}/vedtak", form, who="approver").status_code == 409
 
 
@@ -115,3 +119,58 @@ def test_the_preview_links_to_the_files_of_an_unread_message(life):
     life.others.call(message, "a")
     preview = life.town.get("staff", f"/?se={case.case_id}").text
     assert f'<a href="/saker/{case.case_id}">Se 1 vedlegg i saken</a>' in preview
+
+
+def test_a_correction_does_not_undo_a_colleagues_and_both_texts_are_shown(life):
+    life.approve()
+    path = f"/saker/{life.town.case_id}"
+    token = value_of("version_token", life.town.get("approver", path))
+    life.do("approver", CorrectDecision(**life.on, conditions=["Bruk 32 mm"], reason="Skrivefeil"))
+    form = {"conditions": "Bruk 23 mm rør", "text": "Godkjent", "reason": "Stavefeil"}
+    page = life.town.post(f"{path}/rett-vedtak", form | {"version_token": token}, who="approver")
+    assert life.call("staff", GetCase(**life.on)).decision.conditions == ["Bruk 32 mm"]
+    assert "<li>Feil i vedtaket er rettet · Geir Lie · " in page.text
+    assert "Bruk 23 mm rør</textarea>" in page.text
+    assert re.search(r'id="f-[\w-]*conditions-now">[^<]*Bruk 32 mm', page.text)
+
+
+def test_a_typing_error_does_not_renew_an_outdated_form(life):
+    case = assigned(life, "RORM")
+    firm_writes(life, case)
+    path, form = f"/saker/{case.case_id}/forleng", {"version_token": case.version_token}
+    page = life.town.post(path, form)
+    assert (page.status_code, value_of("version_token", page)) == (422, case.version_token)
+
+
+def test_the_text_of_a_form_that_the_change_has_removed_is_shown(life):
+    case = assigned(life, "RORM")
+    life.others.decide(case)
+    form = {
+        "outcome": "refused",
+        "text": "Min lange vurdering",
+        "version_token": case.version_token,
+    }
+    page = life.town.post(f"/saker/{case.case_id}/foresla", form)
+    assert re.search(
+        r'Dette skrev du:</p>\s*<p class="prewrap">Min lange vurdering</p>\s*</div>', page.text
+    )
+
+
+def test_every_form_on_a_subjects_page_has_its_version_token(life):
+    life.approve()
+    life.order("a", "tapping", DAYS[0])
+    [order] = life.case.orders
+    report = {"place": {"address": "Storgata 1"}, "description": "Vann i gata", "severity": 2}
+    reference = life.call("staff", WriteDownReport(**report)).reference
+    notice = life.call("staff", WritePublicNotice(kind="acute_closure", area="Storgata"))
+    for who, path, token in [
+        *((x, f"/saker/{life.case.case_id}", life.case.version_token) for x in ("staff", "a")),
+        *((x, f"/bestillinger/{order.order_id}", order.version_token) for x in ("staff", "a")),
+        ("staff", f"/hendelser/{reference}", f"{reference}.1"),
+        ("staff", f"/driftsmeldinger/{notice.notice_id}", notice.desk.version_token),
+        ("staff", f"/driftsmeldinger/{notice.notice_id}/endre", notice.desk.version_token),
+    ]:
+        page = life.town.get(who, path).text
+        forms = re.findall(rf'<form method="post"\s+action="{path}.*?</form>', page, re.DOTALL)
+        assert forms, path
+        assert all(f'name="version_token" value="{token}"' in each for each in forms), path

@@ -297,8 +297,9 @@ def test_one_form_takes_the_scan_and_assumes_the_utilitys_municipality(life):
 def test_another_municipality_is_questioned(life):
     place = {f"properties.0.{name}": str(x) for name, x in (PLACE | {"kommunenr": "5607"}).items()}
 
-    assert register_on_page(life.town, **place).status_code == 422
-    assert register_on_page(life.town, **place, outside="yes").status_code == 303
+    page = register_on_page(life.town, **place)
+    ticked = re.search(r'name="confirmed"\s+value="(.*?)"', page.text)[1]
+    assert register_on_page(life.town, **place, confirmed=ticked).status_code == 303
 
 
 def test_a_year_is_not_written_in_thousands(life):

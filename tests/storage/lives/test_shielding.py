@@ -58,7 +58,7 @@ def test_letters_that_repeat_the_application_are_shielded_with_it(life, scope):
     life.approve()
     life.shield(life.last("owner_name").entry, scope)
     scopes = {x.letter: x.shielding and x.shielding.scope for x in life.entries if x.letter}
-    assert scopes == {"receipt": scope, "decision": scope}
+    assert scopes == {"receipt": scope, "decision": "public"}
     assert "decision" in shown(life, "a")
     assert ("owner_name" in shown(life, "a")) == (scope == "public")
     assert finds(life, "a", life.last("owner_name")) == (scope == "public")

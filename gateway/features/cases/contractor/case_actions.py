@@ -64,7 +64,7 @@ async def send_more(request: Request, caller: Contractor, case_id: str) -> Respo
         field="more_documents",
     )
     values = {"case_id": case_id, "text": form.text("text"), "document_ids": documents}
-    await caller.call_with_retry(validate(SupplementCase, values), "DocumentNotReady")
+    await caller.call_with_retry(form.request(SupplementCase, values), "DocumentNotReady")
     return redirect(f"/saker/{case_id}#sendt-senere")
 
 
@@ -84,7 +84,7 @@ async def appeal(request: Request, caller: Contractor, case_id: str) -> Response
         answers="appeal",
         field="appeal_documents",
     )
-    whole = validate(AppealDecision, {**values, "document_ids": documents})
+    whole = form.request(AppealDecision, {**values, "document_ids": documents})
     await caller.call_with_retry(whole, "DocumentNotReady")
     return redirect(f"/saker/{case_id}#status")
 

@@ -63,7 +63,7 @@ async def show_parts(
     caller: Staff,
     case_id: str,
     items: Annotated[str, Query(max_length=2000)] = "",
-    loaded: Annotated[str, Query(max_length=64)] = "",
+    loaded: Annotated[str, Query(max_length=120)] = "",
 ) -> Response:
     """Render the case page's live-updated fragments.
 
@@ -146,7 +146,7 @@ def _clear_doubtful_outcome(refused: RefusedForm) -> None:
     """Select no outcome if it was chosen for an older version of the case, or not chosen at all."""
     problem, typed = refused.problem, refused.typed
     is_missing = "outcome" not in typed and any(each.field == "outcome" for each in problem.errors)
-    if problem.code == "CaseChanged" or is_missing:
+    if problem.code == "Outdated" or is_missing:
         typed["outcome"] = ""
         untouched = str(typed.get("untouched", "")).split()
         typed["untouched"] = " ".join(each for each in untouched if each != "outcome")
@@ -169,7 +169,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "main": main,
         "photo_distances": photo_distances(case),
         "signature": f"{case.status}-{replies + corrections}-{main.name if main else ''}",
-        "loaded": case.updated_at.isoformat(),
+        "loaded": case.version_token,
         "next_step": next_step(case, caller.actor),
         "due_on": _due_on(data).isoformat(),
         "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",

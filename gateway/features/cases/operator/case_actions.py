@@ -96,7 +96,7 @@ async def write_note(request: Request, caller: Staff, case_id: str) -> Response:
 @on_refusal(case_page)
 async def assign(request: Request, caller: Handler, case_id: str) -> Response:
     """Assign the case to a colleague, or unassign it."""
-    named = (await read_form(request)).texts("person_id", "instead_of")
+    named = (await read_form(request)).texts("person_id")
     await submit(request, caller, AssignCase, case_id=case_id, **named)
     return redirect(f"/saker/{case_id}")
 

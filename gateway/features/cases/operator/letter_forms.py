@@ -8,7 +8,7 @@ from fastapi import Request
 
 from gateway.features.cases.case_forms import FORMS, MAX_ROWS, edited_rows, row_of
 from gateway.platform.session import Caller
-from gateway.ui.forms import read_form, validate, with_idempotency_key
+from gateway.ui.forms import read_form, with_idempotency_key
 from gateway.ui.uploads import upload_files
 from services.cases.contract.operations.deficiencies import PrepareLetter
 from services.cases.contract.types.pages import StaffCasePageContent
@@ -57,10 +57,10 @@ async def submit_deficiencies(request: Request, caller: Caller, case_id: str, mo
     """Send a deficiency letter or an addition to it, or save the draft."""
     form = await read_form(request)
     operation, read = FORMS[move]
-    values = {**read(form), "case_id": case_id, "confirmed": form.confirmed()}
+    values = {**read(form), "case_id": case_id}
     values["document_ids"] = await store_enclosures(request, caller, case_id)
     if form.text("go") == "prepare":
         operation = PrepareLetter
         del values["document_ids"]
     caller = with_idempotency_key(caller, form)
-    await caller.call_with_retry(validate(operation, values), "DocumentNotReady")
+    await caller.call_with_retry(form.request(operation, values), "DocumentNotReady")

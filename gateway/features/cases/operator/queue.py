@@ -89,7 +89,7 @@ async def show_queue(
         values = await _queue_values(request, caller, queue_listing(caller.actor, query), query)
     form = await read_form(request)
     if case_ids := form.all("case_ids"):  # a rejected form: retain the versions that the user saw
-        values["selected"] = {case_id: form.text(f"seen.{case_id}") for case_id in case_ids}
+        values["selected"] = {case_id: form.text(f"token.{case_id}") for case_id in case_ids}
     if request.headers.get("hx-request"):
         return fragment(request, caller, "operator/queue/refresh.html", **values)
     return await page(request, caller, "operator/queue.html", **values)
@@ -134,10 +134,9 @@ def _bulk_action(form: PostedForm) -> BulkAction:
     cases = [
         {
             "case_id": case_id,
-            "seen": form.text(f"seen.{case_id}") or None,
+            "version_token": form.text(f"token.{case_id}") or None,
             "instead_of": form.text(f"had.{case_id}") if assigning else None,
             "confirmed_objections": form.text("confirmed_objections").split(),
-            "confirmed": [],
         }
         for case_id in form.all("case_ids")
     ]

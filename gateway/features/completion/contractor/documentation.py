@@ -15,7 +15,6 @@ from gateway.ui.forms import (
     on_refusal,
     read_form,
     submit,
-    validate,
     with_idempotency_key,
 )
 from gateway.ui.page import page, redirect
@@ -65,11 +64,10 @@ async def _deliver(
         "item": item,
         "text": form.text(f"{item}.text"),
         "document_ids": documents,
-        "adds_photos": True,
         "taken": [{"document_id": each, "at": taken_at} for each in documents if taken_at],
     }
     try:
-        await caller.call_with_retry(validate(DeliverItem, values), "DocumentNotReady")
+        await caller.call_with_retry(form.request(DeliverItem, values), "DocumentNotReady")
     except (InvalidRequest, RemoteRefusal) as refusal:
         refusal.errors = [_in_form_of(item, each) for each in refusal.errors]
         raise

@@ -7,7 +7,7 @@ from fastapi import Request, Response
 from gateway.features.cases.case_page_data import case_page_data
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Contractor
-from gateway.ui.forms import on_refusal, read_form, validate, with_idempotency_key
+from gateway.ui.forms import on_refusal, read_form, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
 from gateway.ui.uploads import upload_files
@@ -49,5 +49,5 @@ async def answer_duty(request: Request, caller: Contractor, case_id: str, duty_i
         "number": form.number("number"),
         "document_ids": form.all("documents") + files,
     }
-    await caller.call_with_retry(validate(AnswerDuty, values), "DocumentNotReady")
+    await caller.call_with_retry(form.request(AnswerDuty, values), "DocumentNotReady")
     return redirect(f"/saker/{case_id}#plikter")

@@ -18,7 +18,6 @@ from gateway.ui.forms import (
     PostedForm,
     problem_for,
     read_form,
-    validate,
     with_idempotency_key,
 )
 from gateway.ui.page import redirect
@@ -62,7 +61,7 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
         if not answers:
             raise EmptyAnswer(errors=_first_open(case))
         reply = {"case_id": case_id, "answers": answers, "values": corrections.other_values}
-        supplement = validate(SupplementCase, {**reply, "confirmed": []})
+        supplement = form.request(SupplementCase, reply)
         await caller.call_with_retry(supplement, "DocumentNotReady")
     except FAILURES as failure:
         problem = _by_added_field(_by_item(problem_for(caller, failure), answers), corrections)

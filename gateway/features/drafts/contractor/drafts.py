@@ -23,7 +23,6 @@ from gateway.ui.forms import (
     problem_for,
     read_form,
     submit,
-    validate,
     with_idempotency_key,
 )
 from gateway.ui.page import page, redirect
@@ -156,7 +155,9 @@ async def submit_case(request: Request, caller: Contractor, case_id: str) -> Res
     version = form.text("version")
     seen = int(version) if version.isdigit() else None
     confirmed = form.all("confirmed_warnings")
-    requested = validate(SubmitCase, {"case_id": case_id, "version": seen, "confirmed": confirmed})
+    requested = form.request(
+        SubmitCase, {"case_id": case_id, "version": seen, "confirmed": confirmed}
+    )
     try:
         await with_idempotency_key(caller, form).call_with_retry(requested, "DocumentNotReady")
     except FAILURES as failure:
@@ -187,7 +188,7 @@ async def _summary(
 ) -> Response:
     case_type, check, documents = await asyncio.gather(
         type_of(caller, case),
-        caller.call(CheckCase(case_id=case.case_id, within_area=True)),
+        caller.call(CheckCase(case_id=case.case_id, confirmed=[])),
         documents_by_id(caller, case.case_id),
     )
     errors = [

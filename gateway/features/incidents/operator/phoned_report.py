@@ -34,7 +34,7 @@ async def show_form(
         "operator/phoned_report.html",
         reference=reference,
         order_id=incident.facts.order_id if incident else "",
-        version=incident.version if incident else "",
+        version=incident.version_token if incident else "",
         severity=str(incident.severity) if incident and is_written else "",
         report=report if is_written else None,
         caller_phone=report.reporter.phone if report else "",

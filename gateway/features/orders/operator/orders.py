@@ -191,7 +191,6 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
         raise PageNotFound
     form = await read_form(request)
     fields: dict[str, Any] = {} if move in MOVES_WITHOUT_REASON else form.texts("reason")
-    fields["seen"] = form.text("seen") or None
     if move == "move":
         fields |= {"wanted": _wanted(form), "crew": form.text("crew")}
     if move in MOVES_WITH_NOTE:
@@ -221,6 +220,5 @@ async def check_item(request: Request, caller: Checker, case_id: str, item: str)
         item=item,
         approved=CHECKED.get(form.text("go"), False),
         reason=form.text("reason"),
-        seen=form.text("seen") or None,
     )
     return redirect(f"/saker/{case_id}#del-{item}")

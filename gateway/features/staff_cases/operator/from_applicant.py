@@ -16,10 +16,10 @@ from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller, access_to
 from gateway.ui.case_type import type_of
 from gateway.ui.forms import (
+    PostedForm,
     on_refusal,
     read_form,
     refused_form,
-    validate,
     with_idempotency_key,
 )
 from gateway.ui.page import page, redirect
@@ -118,19 +118,22 @@ async def register_from_applicant(
         await _supplement(request, caller, values, scans)
     elif operation is DeliverItem:
         for item in form.all("items") or [""]:
-            delivery = {**values, "item": item or None, "document_ids": scans, "adds_photos": True}
-            await _send(replace(caller, key=f"{caller.key}.{item}"), operation, delivery)
+            delivery = {**values, "item": item or None, "document_ids": scans}
+            await _send(replace(caller, key=f"{caller.key}.{item}"), form, operation, delivery)
     elif operation is AnswerDuty:
         await _send(
-            caller, operation, {**values, "number": form.number("number"), "document_ids": scans}
+            caller,
+            form,
+            operation,
+            {**values, "number": form.number("number"), "document_ids": scans},
         )
     else:
-        await _send(caller, operation, values)
+        await _send(caller, form, operation, values)
     return redirect(f"/saker/{case_id}")
 
 
-async def _send(caller: Caller, operation: Any, values: dict[str, Any]) -> None:
-    await caller.call_with_retry(validate(operation, values), "DocumentNotReady")
+async def _send(caller: Caller, form: PostedForm, operation: Any, values: dict[str, Any]) -> None:
+    await caller.call_with_retry(form.request(operation, values), "DocumentNotReady")
 
 
 async def _supplement(
@@ -162,7 +165,7 @@ async def _supplement(
         for item in answered
     ]
     try:
-        await _send(caller, SupplementCase, {**values, "answers": answers})
+        await _send(caller, form, SupplementCase, {**values, "answers": answers})
     except (InvalidRequest, RemoteRefusal) as refusal:
         refusal.errors = [_in_form(each, answered) for each in refusal.errors]
         raise

@@ -90,7 +90,6 @@ async def register_application(request: Request, caller: Handler, code: str) -> 
         RegisterCase,
         type=code,
         values=typed.values,
-        within_area=not form.text("outside"),
         **read_person(form),
         **form.texts("channel", "received_on"),
     )
@@ -138,15 +137,15 @@ async def show_correction(request: Request, caller: Handler, case_id: str) -> Re
         if form.data
         else TypedCase(views, case.values)
     )
-    seen, shown = str(case.version), [f"{x.name}:{_digest(case.values.get(x.name))}" for x in views]
+    shown = [f"{x.name}:{_digest(case.values.get(x.name))}" for x in views]
     refused, replaced = refused_form(request), []
-    if refused and refused.problem.code == "Overtaken":
+    if refused and refused.problem.code == "Outdated":
         replaced = [x for x, now in zip(views, shown, strict=True) if now not in form.all("shown")]
         typed.values.update({x.name: case.values.get(x.name) for x in replaced})
-    elif form.text("seen"):  # a conflict has yet to be reported
-        seen, shown = form.text("seen"), form.all("shown")
+    elif form.data:  # a conflict has yet to be reported
+        shown = form.all("shown")
     values = {**typed.shown(request), "typed": form.typed() or None, "case": case}
-    values |= {"version": seen, "digests": shown, "replaced": replaced}
+    values |= {"digests": shown, "replaced": replaced}
     return await page(request, caller, "operator/correct_registration.html", **values)
 
 
@@ -163,7 +162,6 @@ async def correct_details(request: Request, caller: Handler, case_id: str) -> Re
         CorrectRegistration,
         case_id=case_id,
         values=typed.values,
-        within_area=not form.text("outside"),
         reason=form.text("reason"),
         **read_person(form),
     )

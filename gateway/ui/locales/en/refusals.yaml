@@ -17,6 +17,7 @@ refusal:
   KeyReused: The same key has already been used for something else.
   AlreadyDone: This has already been done.
   Overtaken: Someone else has changed this.
+  Outdated: Something has changed since you opened this page.
   Busy: We are very busy right now. Nothing was changed.
   InternalFault: Something went wrong on our side. Try again shortly.
   NoSuchParkedEvent: We cannot find the event to retry.
@@ -129,6 +130,7 @@ wait:
     one: one minute
     other: "{count} minutes"
 refusal_detail:
+  Outdated: What you sent was not carried out. The page is now up to date. Check it, and send again if that is still right.
   AccountDeactivated: Ask an administrator where you work to unlock it, or contact the utility.
   LockedByUtility: Only the utility can change that. Contact them.
   Overtaken: Your text is still here. Compare it with the saved version, add what you want to keep, and save again.
@@ -157,3 +159,7 @@ refusal_detail:
   AnswerLate: It may still have gone through. It is safe to try again.
   UnknownUtility: Choose a utility from the list.
   FirmKnown: Ask the firm's administrator to add you as a user. If there is none, contact the utility.
+change:
+  other: Changed
+  notice_write: The draft was edited
+  notice_publish: The notice was published

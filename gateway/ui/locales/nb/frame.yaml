@@ -43,6 +43,7 @@ answer:
 form:
   error_prefix: 'Feil:'
   confirm_questions: Ja, fortsett likevel
+  unsent_texts: "Dette skrev du:"
   choose: Velg
   optional: (valgfritt)
   characters_left: '{number} tegn igjen'

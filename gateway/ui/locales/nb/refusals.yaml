@@ -17,6 +17,7 @@ refusal:
   KeyReused: Den samme nøkkelen er allerede brukt til noe annet.
   AlreadyDone: Dette er allerede gjort.
   Overtaken: Noen andre har endret dette.
+  Outdated: Noe er endret etter at du åpnet siden.
   Busy: Det er stor pågang akkurat nå. Ingenting ble endret.
   InternalFault: Noe gikk galt hos oss. Prøv igjen om litt.
   NoSuchParkedEvent: Vi finner ikke hendelsen som skulle behandles på nytt.
@@ -129,6 +130,7 @@ wait:
     one: ett minutt
     other: "{count} minutter"
 refusal_detail:
+  Outdated: Det du sendte, er ikke utført. Siden viser nå det som gjelder. Se over den, og send på nytt hvis det fortsatt er riktig.
   AccountDeactivated: Be en administrator der du jobber om å åpne den, eller kontakt vannverket.
   LockedByUtility: Bare vannverket kan endre det. Ta kontakt med dem.
   Overtaken: Det du skrev, står her. Se hva som er lagret nå, ta med det du vil beholde, og lagre på nytt.
@@ -157,3 +159,7 @@ refusal_detail:
   AnswerLate: Det kan ha blitt gjort likevel. Du kan trygt prøve igjen.
   UnknownUtility: Velg et vannverk fra listen.
   FirmKnown: Be foretakets administrator om å legge deg til som bruker. Har dere ingen, kontakter du vannverket.
+change:
+  other: Endret
+  notice_write: Utkastet er endret
+  notice_publish: Meldingen er publisert

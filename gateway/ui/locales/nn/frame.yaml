@@ -43,6 +43,7 @@ answer:
 form:
   error_prefix: 'Feil:'
   confirm_questions: Ja, hald fram likevel
+  unsent_texts: "Dette skreiv du:"
   choose: Vel
   optional: (valfritt)
   characters_left: '{number} teikn att'

@@ -17,6 +17,7 @@ refusal:
   KeyReused: Den same nøkkelen er alt brukt til noko anna.
   AlreadyDone: Dette er alt gjort.
   Overtaken: Nokon andre har endra dette.
+  Outdated: Noko er endra etter at du opna sida.
   Busy: Det er stor pågang akkurat no. Ingenting vart endra.
   InternalFault: Noko gjekk gale hos oss. Prøv igjen om litt.
   NoSuchParkedEvent: Vi finn ikkje hendinga som skulle handsamast på nytt.
@@ -129,6 +130,7 @@ wait:
     one: eitt minutt
     other: "{count} minutt"
 refusal_detail:
+  Outdated: Det du sende, er ikkje utført. Sida viser no det som gjeld. Sjå over henne, og send på nytt viss det framleis er rett.
   AccountDeactivated: Be ein administrator der du jobbar om å opne han, eller kontakt vassverket.
   LockedByUtility: Berre vassverket kan endre det. Ta kontakt med dei.
   Overtaken: Det du skreiv, står her. Sjå kva som er lagra no, ta med det du vil behalde, og lagre på nytt.
@@ -157,3 +159,7 @@ refusal_detail:
   AnswerLate: Det kan ha vorte gjort likevel. Du kan trygt prøve igjen.
   UnknownUtility: Vel eit vassverk frå lista.
   FirmKnown: Be administratoren i føretaket om å leggje deg til som brukar. Har de ingen, kontaktar du vassverket.
+change:
+  other: Endra
+  notice_write: Utkastet er endra
+  notice_publish: Meldinga er publisert

@@ -7,7 +7,7 @@ const MOVED_ON = ["ActionNotOpen", "NoSuchItem"];
 const SENDERS = {
   checklist({ key, caseId, item, documentId, takenAt, place }) {
     const taken = [{ document_id: documentId, at: takenAt, ...place }];
-    const delivery = { document_ids: [documentId], taken, adds_photos: true };
+    const delivery = { document_ids: [documentId], taken, confirmed: [] };
     return call("POST", `/cases/${caseId}/checklist/${item}`, delivery, `${key}-delivered`);
   },
   draft({ key, caseId, item, documentId }) {

@@ -16,13 +16,13 @@ export function markPreviewed() {
   const shown = pane.querySelector("[data-previewed]");
   if (!shown || shown.dataset.previewed !== wanted) return;
   const warning = shown.querySelector(".queue-stale");
-  const isStale = current && Date.parse(current.dataset.updated) > Date.parse(shown.dataset.updated);
+  const isStale = current && current.dataset.token > shown.dataset.token;
   warning.textContent = isStale ? warning.dataset.text : "";
 }
 
 function noteShown() {
   const shown = pane.querySelector("[data-previewed]")?.dataset;
-  if (shown) notePreviewed(shown.previewed, shown.updated);
+  if (shown) notePreviewed(shown.previewed, shown.token);
 }
 
 function cancel() {

@@ -12,7 +12,7 @@ const fieldOf = (row, name) => row.querySelector(`[name^="${name}."]`);
 function setSelected(row, isSelected) {
   const id = row.dataset.row;
   if (!isSelected) selected.delete(id);
-  else if (!selected.has(id)) selected.set(id, { seen: fieldOf(row, "seen").value, had: fieldOf(row, "had").value });
+  else if (!selected.has(id)) selected.set(id, { token: fieldOf(row, "token").value, had: fieldOf(row, "had").value });
 }
 
 // Setting `defaultChecked` too stops refreshing.js from treating the box as unsaved input, which would pause refreshes.
@@ -27,10 +27,10 @@ export function showSelection() {
   const listed = new Set(rows().map((row) => row.dataset.row));
   for (const id of selected.keys()) if (!listed.has(id)) selected.delete(id);
   for (const row of rows()) {
-    const { row: id, updated } = row.dataset;
+    const { row: id, token } = row.dataset;
     const saved = selected.get(id);
     tick(boxOf(row), Boolean(saved));
-    fieldOf(row, "seen").value = saved?.seen ?? previewed.get(id) ?? updated;
+    fieldOf(row, "token").value = saved?.token ?? previewed.get(id) ?? token;
     if (saved) fieldOf(row, "had").value = saved.had;
   }
   const all = document.getElementById("merk-alle");
@@ -52,7 +52,7 @@ export function toggle(row) {
 
 export function notePreviewed(id, version) {
   previewed.set(id, version);
-  if (selected.has(id)) selected.get(id).seen = version;
+  if (selected.has(id)) selected.get(id).token = version;
   showSelection();
 }
 

@@ -70,7 +70,7 @@ export function saveInput(form) {
 // List the unchanged fields in `untouched`, so that after an edit conflict the server fills them with the other user's
 // values. A redisplayed form carries the earlier list, which can only shrink.
 export function listUntouched(form) {
-  if (!form.elements.seen) return;
+  if (!form.elements.seen && !form.elements.version_token) return;
   const known = form.elements.untouched ?? Object.assign(document.createElement("input"), { type: "hidden", name: "untouched" });
   const previous = known.isConnected ? known.value.split(" ") : null;
   const asBefore = Object.entries(answersOf(form)).filter(([, { now, before }]) => same(now, before)).map(([name]) => name);

@@ -15,8 +15,7 @@ async function drop(cell) {
     await call("POST", `/orders/${times.order}/actions/move`, {
       wanted,
       crew,
-      confirmed: [],
-      seen: Number(times.seen),
+      version_token: times.token,
     });
     location.reload();
   } catch (problem) {

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.versions import ensure_draft_version
 from services.cases.case_types.store import old_forms, type_versions
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.comparison import changes, dropped
@@ -182,7 +183,7 @@ def _version_row(work: Work, row: CaseTypeVersion, newest: CaseType | None) -> T
 def renew_draft(request: RenewDraft, work: Work) -> CaseView:
     draft = LockedDraft.load_for(work, request.case_id, "renew_draft")
     if request.version is not None:
-        draft.ensure_version(request.version)
+        ensure_draft_version(draft.row, request.version)
     row, before = draft.row, draft.row.type_version
     newest = case_types.get_newest(work.session, row.utility, row.type, work.now)
     lost = dropped(draft.type, newest, row.draft_values)

@@ -7,9 +7,6 @@ from datetime import datetime
 from services.cases.case import completion_letter, on_behalf, records, step_records, work_reports
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
-from services.cases.case.objections import (
-    ask_about_objections,
-)
 from services.cases.contract.completion_errors import (
     EmptyDelivery,
     NoSuchItem,
@@ -54,14 +51,13 @@ from services.cases.domain.deadlines import answer_within, local_day, remind_fro
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.transitions.base import TO_BE_BUILT
-from services.cases.domain.water import Water
 from services.cases.domain.withheld import shown_to
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import completion, documents, freezes, objections, orders
 from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest, Question
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
 
 
@@ -139,7 +135,7 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
         raise EmptyDelivery(errors=[FieldError(field="text", code="required")])
     documents.mark_submitted(work, request.case_id, request.document_ids)
     row = completion.get_or_add(work.session, request.case_id, request.item)
-    replaces = item.status == "returned" and not (request.adds_photos and item.on_site)
+    replaces = item.status == "returned" and not (item.on_site and work.checks.apply("adds_photos"))
     kept = [] if replaces else [*row.document_ids]
     added = [each for each in request.document_ids if each not in kept]
     replaced = {} if kept or not added else dict.fromkeys(row.document_ids, added[0])
@@ -195,11 +191,11 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
     The firm is notified of a returned item immediately, before the trench is filled in, or with the
     overall result if the whole documentation is being checked.
 
-    Raises CaseNotFound, ActionNotOpen (also if there is no approval to undo), CaseChanged,
+    Raises CaseNotFound, ActionNotOpen (also if there is no approval to undo),
     NoSuchItem, ReasonMissing.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("check_item", seen=request.seen)
+    case.ensure_open("check_item")
     item = _find(case, request.item)
     at_once = request.approved is False and not case.context.documentation_sent
     if request.approved is None:
@@ -327,23 +323,14 @@ def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
 def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView:
     """Approve the delivered final documentation and end the case.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, DocumentationIncomplete, and
     InvalidRequest if the last trench inspection failed, a question is unanswered, the water is
     off or an order would be cancelled, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("approve_documentation", seen=request.seen)
-    ask_about_objections(case)
+    case.ensure_open("approve_documentation")
     if work.checks.apply("survey"):
         ensure_survey_explained(case, request.reason)
-    placed = orders.list_of_case(work.session, case.row.id)
-    water = Water(placed)
-    check = "water_off" if water.lacks_turn_on_order else "turn_on_pending"
-    case.ask(
-        Question(check, water.off_since, FieldError(field="", code="water_off")),
-        somebody_comes=[(x.id, x.starts_at) for x in LockedOrder.list_ending_with(case)],
-        not_in_order=needs_reinspection(placed) and len(placed),
-    )
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():
         _approve_delivered(row, work)

@@ -22,7 +22,17 @@ from services.cases.contract.types.moves import (
     Judgement,
     StaffMove,
 )
-from services.chassis.messages import Command, Confirmable, Lines, Query, Replaced, firm, staff
+from services.chassis.messages import (
+    DEPRECATED,
+    Command,
+    Confirmable,
+    Lines,
+    Query,
+    Replaced,
+    Versioned,
+    firm,
+    staff,
+)
 from services.chassis.norway import Day
 
 ItemName = Annotated[str, Field(max_length=60)]
@@ -56,18 +66,20 @@ class ListUncheckedDocumentation(Query[UncheckedDocumentations]):
     limit: int = Field(default=25, ge=1, le=50)
 
 
-class DeliverItem(ApplicantRequest, Command[Checklist]):
+class DeliverItem(ApplicantRequest, Command[Checklist], Confirmable):
     """Deliver a documentation item as files, text or both. Raises NoSuchItem, EmptyDelivery.
 
-    Adds to an earlier delivery of the item, unless the utility returned that delivery.
+    Adds to an earlier delivery of the item, unless the utility returned that delivery. Photos
+    that are taken on site are always added.
     """
+
+    cannot_conflict = "It adds to the item or replaces what was returned, also from offline."
 
     item: ItemName
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     document_ids: list[str] = Field(default=[], max_length=20)
     taken: list[TakenAt] = Field(default=[], max_length=20)
-    adds_photos: bool = False
-    """Retain the files of a returned item that is photographed on site."""
+    adds_photos: Replaced = False
 
 
 class TakeBackFile(Command[Checklist]):
@@ -76,13 +88,14 @@ class TakeBackFile(Command[Checklist]):
     """
 
     access = firm(scope="cases:write")
+    cannot_conflict = "It names one file, and leaves the others."
 
     case_id: str
     item: ItemName
     document_id: str = Field(max_length=100)
 
 
-class CheckItem(Command[Checklist], Confirmable):
+class CheckItem(Command[Checklist], Versioned):
     """Review a documentation item: approve, return or waive it, or undo an approval (staff)."""
 
     access = staff(*STAFF_CORRESPONDENTS)
@@ -92,11 +105,7 @@ class CheckItem(Command[Checklist], Confirmable):
     approved: bool | None
     """Result of the review; None undoes a mistaken approval so that the item is reviewed again."""
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    seen: AwareDatetime | None = None
-    """When the reviewer loaded the case.
-
-    Raises CaseChanged if the firm has submitted anything since.
-    """
+    seen: Annotated[AwareDatetime | None, DEPRECATED] = None
     check_survey: Replaced = False
 
 
@@ -158,5 +167,6 @@ class OrderCompletionLetter(Command[CaseView]):
     """
 
     access = firm(scope="cases:write")
+    cannot_conflict = "Repeating it changes nothing."
 
     case_id: str

@@ -25,6 +25,7 @@ class ReportPresence(Command[Colleagues]):
     """
 
     access = staff()
+    cannot_conflict = "It changes only the caller's own marks."
 
     case_id: str
     present: bool = True

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import FirmPeople, PartyRight
-from services.chassis.messages import Command, Query, staff
+from services.chassis.messages import Command, Query, Versioned, staff
 
 
 class ListFirmPeople(Query[FirmPeople]):
@@ -19,7 +19,7 @@ class ListFirmPeople(Query[FirmPeople]):
     case_id: str = Field(max_length=100)
 
 
-class ReplaceContact(Command[CaseView]):
+class ReplaceContact(Command[CaseView], Versioned):
     """Set the firm's contact person on a case (staff). Raises NotOfTheFirm."""
 
     access = staff("caseworker", "approver")
@@ -28,7 +28,7 @@ class ReplaceContact(Command[CaseView]):
     person_id: str = Field(max_length=100)
 
 
-class CorrectParty(Command[CaseView]):
+class CorrectParty(Command[CaseView], Versioned):
     """Correct a firm's role and access right on a case (staff).
 
     Raises CaseInvitationNotFound if the firm is no longer a party.

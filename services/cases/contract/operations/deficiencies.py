@@ -133,6 +133,7 @@ class CloseUnansweredCases(Command[ClosingReport]):
     """
 
     access = staff("approver")
+    cannot_conflict = "It refuses each case that is no longer unanswered."
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry, MessageKind
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Command, Lines, Nothing, Query, firm, staff
+from services.chassis.messages import Command, Confirmable, Lines, Nothing, Query, firm, staff
 
 
 class ListMessages(Query[Dialogue]):
@@ -22,7 +22,7 @@ class ListMessages(Query[Dialogue]):
     limit: int = Field(default=50, ge=1, le=100)
 
 
-class SendMessage(Command[DialogueEntry]):
+class SendMessage(Command[DialogueEntry], Confirmable):
     """Send a message between firm and utility; also allowed during a freeze and after the decision.
 
     Raises DocumentNotReady, or ActionNotOpen for a draft, which the utility cannot see. Internal
@@ -30,6 +30,7 @@ class SendMessage(Command[DialogueEntry]):
     """
 
     access = firm(scope="cases:write") | staff()
+    cannot_conflict = "It only adds something."
 
     case_id: str
     kind: MessageKind = "question"
@@ -54,6 +55,7 @@ class ReadMessages(Command[Nothing]):
     """Mark a case's messages as read by the caller, up to message number `up_to`."""
 
     access = firm(scope="cases:write") | staff()
+    cannot_conflict = "It changes only the caller's own marks."
 
     case_id: str
     up_to: int = Field(ge=1)

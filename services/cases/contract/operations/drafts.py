@@ -14,11 +14,13 @@ from services.cases.contract.types.forms import CheckView
 from services.cases.contract.types.moves import ApplicantRequest, FirmMove
 from services.chassis.messages import (
     Command,
+    Confirmable,
     Lines,
     Nothing,
     OneLine,
     Query,
     Replaced,
+    Versioned,
     firm,
 )
 
@@ -68,6 +70,7 @@ class SaveForm(Command[CaseView]):
     """
 
     access = firm(scope="cases:write")
+    cannot_conflict = "It must name the draft's `version`, so that saves can be merged."
 
     case_id: str
     version: int
@@ -103,13 +106,14 @@ class RestoreDraft(Command[CaseView]):
     """Restore a draft's answers from an earlier version. Raises StaleVersion, NoSuchVersion."""
 
     access = firm()
+    cannot_conflict = "It must name the draft's `version`, so that saves can be merged."
 
     case_id: str
     version: int
     to: int
 
 
-class DeleteDraft(Command[Nothing]):
+class DeleteDraft(Command[Nothing], Versioned):
     """Erase a draft with its answers and files, for the whole firm. Raises ActionNotOpen."""
 
     access = firm(scope="cases:write")
@@ -117,14 +121,13 @@ class DeleteDraft(Command[Nothing]):
     case_id: str
 
 
-class CheckCase(Query[CheckView]):
+class CheckCase(Query[CheckView], Confirmable):
     """Validate a draft and return everything that blocks its submission."""
 
     access = firm(scope="cases:read")
 
     case_id: str
-    within_area: bool = False
-    """Whether a property that the utility does not serve is a problem, and not only a warning."""
+    within_area: Replaced = False
 
 
 class SubmitCase(FirmMove):

@@ -20,6 +20,7 @@ class GrantExemption(Command[ExemptionView]):
     """
 
     access = staff("approver", "zone_operator")
+    cannot_conflict = "It only adds something."
 
     freeze_id: str
     orgnr: Orgnr | None = None

@@ -17,6 +17,7 @@ class RemoveFile(Command[Nothing]):
     """
 
     access = firm(scope="documents:write") | staff()
+    cannot_conflict = "It names one file, and leaves the others."
 
     case_id: str
     document_id: str
@@ -29,6 +30,7 @@ class AttachFile(Command[Nothing]):
     """
 
     access = firm(scope="cases:write")
+    cannot_conflict = "It names one file, and leaves the others."
 
     case_id: str
     field: Annotated[str, Field(max_length=100), OneLine]

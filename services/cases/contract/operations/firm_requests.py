@@ -9,11 +9,20 @@ from pydantic import Field
 from services.cases.contract.readers import FIRM_WRITERS, STAFF_READERS
 from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView
 from services.cases.contract.types.moves import ApplicantRequest
-from services.chassis.messages import Command, Lines, OneLine, Query, firm, staff
+from services.chassis.messages import (
+    Command,
+    Confirmable,
+    Lines,
+    OneLine,
+    Query,
+    Versioned,
+    firm,
+    staff,
+)
 from services.chassis.norway import Day
 
 
-class RequestMoreTime(ApplicantRequest, Command[FirmRequestView]):
+class RequestMoreTime(ApplicantRequest, Command[FirmRequestView], Versioned):
     """Ask the utility to extend the case's `time_limit` (applicant).
 
     While the request waits, the case is neither closed as unanswered nor lapses.
@@ -23,10 +32,11 @@ class RequestMoreTime(ApplicantRequest, Command[FirmRequestView]):
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
-class AnswerTimeRequest(Command[FirmRequestView]):
+class AnswerTimeRequest(Command[FirmRequestView], Confirmable):
     """Grant or refuse a request for more time."""
 
     access = staff("caseworker", "approver")
+    cannot_conflict = "What it answers cannot change, and is answered once."
 
     firm_request_id: str
     grant: bool
@@ -63,6 +73,7 @@ class AnswerTakeover(Command[FirmRequestView]):
     """
 
     access = firm(scope="cases:write")
+    cannot_conflict = "What it answers cannot change, and is answered once."
 
     firm_request_id: str
     consent: bool
@@ -73,6 +84,7 @@ class WithdrawFirmRequest(Command[FirmRequestView]):
     """Withdraw a waiting request."""
 
     access = firm(scope="cases:write")
+    cannot_conflict = "It is refused once the request is answered."
 
     firm_request_id: str
 

@@ -37,6 +37,7 @@ class AssignCases(Command[Handovers]):
     """
 
     access = staff("caseworker")
+    cannot_conflict = "It names each case's caseworker in `instead_of`."
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
     person_id: str = Field(min_length=1, max_length=100)

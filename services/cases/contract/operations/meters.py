@@ -19,15 +19,15 @@ from services.cases.contract.types.meters import (
 )
 from services.chassis.messages import (
     Command,
-    Confirmable,
     Nothing,
     OneLine,
     Query,
     Replaced,
+    Versioned,
     firm,
     staff,
 )
-from services.chassis.messages.editing import Edit
+from services.chassis.messages.released_checks import VersionedEdit
 from services.chassis.messages.tables import DecimalMark
 from services.chassis.norway import Day, Property
 from services.chassis.norway.cadastre import Kommunenr
@@ -120,7 +120,7 @@ class ListWaitingMeterJobs(Query[WaitingMeterJobs]):
     access = READERS
 
 
-class ReportMeterWork(Edit[CaseView], Confirmable):
+class ReportMeterWork(VersionedEdit[CaseView]):
     """Add what an accepted case's meter work lacks; staff can also correct it.
 
     `meter_work` on the case says which fields can be sent. Raises CaseNotFound, ActionNotOpen,
@@ -138,7 +138,7 @@ class ReportMeterWork(Edit[CaseView], Confirmable):
     sure: Replaced = False
 
 
-class DismissMeterJob(Command[CaseView]):
+class DismissMeterJob(Command[CaseView], Versioned):
     """Take a job off the list, and reverse any line. Raises CaseNotFound, ActionNotOpen."""
 
     access = staff(*EDITOR_ROLES)

@@ -79,6 +79,7 @@ class RequestOpinion(Command[OpinionView]):
     """
 
     access = staff("caseworker", "approver")
+    cannot_conflict = "It only adds something."
 
     case_id: str
     unit_id: Code
@@ -94,6 +95,7 @@ class AnswerOpinion(Command[OpinionView]):
     """
 
     access = staff()
+    cannot_conflict = "What it answers cannot change, and is answered once."
 
     case_id: str
     opinion_id: str
@@ -107,6 +109,7 @@ class WithdrawOpinionRequest(Command[OpinionView]):
     """
 
     access = staff("caseworker", "approver")
+    cannot_conflict = "It is refused once the request is answered."
 
     case_id: str
     opinion_id: str

@@ -16,11 +16,11 @@ from services.cases.contract.types.orders import (
     Radius,
     WantedTime,
 )
-from services.chassis.messages import Command, Lines, Query, Replaced, firm, staff
+from services.chassis.messages import Command, Lines, Query, Replaced, Versioned, firm, staff
 from services.chassis.norway import Day
 
 
-class PlaceOrder(Command[OrderView]):
+class PlaceOrder(Command[OrderView], Versioned):
     """Order work for an approved case in a free time window (firm).
 
     An urgent order must give a reason; it needs no lead time or window and is exempt from freezes.

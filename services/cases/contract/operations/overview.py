@@ -55,6 +55,7 @@ class MarkCaseSeen(Command[Nothing]):
     """Mark the case's current state as seen by the caller. Raises CaseNotFound."""
 
     access = firm() | staff()
+    cannot_conflict = "It changes only the caller's own marks."
 
     case_id: str
 

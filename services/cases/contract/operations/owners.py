@@ -9,11 +9,21 @@ from pydantic import Field
 from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.owners import OwnerPage
-from services.chassis.messages import PUBLIC, Command, Email, Lines, Nothing, Query, firm, staff
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Email,
+    Lines,
+    Nothing,
+    Query,
+    Versioned,
+    firm,
+    staff,
+)
 from services.chassis.norway import Mobile
 
 
-class SendOwnerLink(Command[CaseView]):
+class SendOwnerLink(Command[CaseView], Versioned):
     """Send the owner a link by SMS or, without a mobile number, by e-mail.
 
     Another recipient ends the earlier links, and a firm cannot replace one who has answered.
@@ -27,7 +37,7 @@ class SendOwnerLink(Command[CaseView]):
     email: Email | None = None
 
 
-class SendOwnerSignature(Command[CaseView]):
+class SendOwnerSignature(Command[CaseView], Versioned):
     """Submit the owner's signature, in place of a confirmation by link.
 
     The file must be a new upload of the kind `FULLMAKT`. It counts once it has passed inspection.

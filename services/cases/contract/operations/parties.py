@@ -19,13 +19,14 @@ from services.chassis.messages import (
     Nothing,
     OneLine,
     Query,
+    Versioned,
     firm,
     staff,
 )
 from services.chassis.norway import Orgnr
 
 
-class InviteParty(Command[CaseView]):
+class InviteParty(Command[CaseView], Versioned):
     """Invite another firm to the case (applicant).
 
     Raises FirmCannotTakePart if that firm is not approved at the utility, is the applicant, or is
@@ -50,12 +51,13 @@ class AnswerInvitation(Command[Nothing]):
     """Accept or decline an invitation to a case. Raises CaseInvitationNotFound."""
 
     access = firm(scope="cases:write")
+    cannot_conflict = "What it answers cannot change, and is answered once."
 
     party_id: str
     accept: bool
 
 
-class EndParty(Command[Nothing]):
+class EndParty(Command[Nothing], Versioned):
     """Remove a party or an invitation from a case (applicant), or leave the case (that party).
 
     Raises CaseInvitationNotFound if it does not exist or has already ended.
@@ -66,7 +68,7 @@ class EndParty(Command[Nothing]):
     party_id: str
 
 
-class TakeContact(Command[CaseView]):
+class TakeContact(Command[CaseView], Versioned):
     """Make the caller, a member of the applicant firm, the case's contact person."""
 
     access = firm(scope="cases:write")
@@ -78,12 +80,13 @@ class SetOwnReference(Command[CaseView]):
     """Set or clear the applicant's own reference on a submitted case, as after a transfer."""
 
     access = firm(scope="cases:write")
+    cannot_conflict = "The reference is a label that nothing is decided on."
 
     case_id: str
     own_reference: Annotated[str, Field(max_length=100), OneLine]
 
 
-class TransferCase(Command[CaseView]):
+class TransferCase(Command[CaseView], Versioned):
     """Transfer a case to another firm (staff).
 
     Under the `confirmed` policy, both firms' confirmations are recorded, the history stays, and the

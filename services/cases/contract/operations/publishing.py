@@ -67,6 +67,7 @@ class RenewDraft(Command[CaseView]):
     """
 
     access = firm(scope="cases:write")
+    cannot_conflict = "It must name the draft's `version`, so that saves can be merged."
 
     case_id: str
     version: int | None = None

@@ -16,21 +16,22 @@ from services.cases.contract.types.registration import UnlinkedAppeals
 from services.chassis.messages import (
     Command,
     Confirmable,
-    Edit,
     Email,
     Lines,
     OneLine,
     Query,
     Replaced,
+    Versioned,
     staff,
 )
+from services.chassis.messages.released_checks import VersionedEdit
 from services.chassis.norway import Day, Mobile, Property, postal
 
 PostalAddress = postal.PostalAddress
 Name = Annotated[str, Field(min_length=2, max_length=120), OneLine]
 
 
-class RegisterCase(Command[CaseView]):
+class RegisterCase(Command[CaseView], Confirmable):
     """Register an application that came outside the portal. Only the property must be answered."""
 
     access = staff("caseworker", "approver")
@@ -42,11 +43,10 @@ class RegisterCase(Command[CaseView]):
     received_on: Day
     """The deadline and the fee count from this day, at most a year ago."""
     values: dict[str, Any]
-    within_area: bool = False
-    """Whether to refuse a property outside the area that the utility serves."""
+    within_area: Replaced = False
 
 
-class CorrectRegistration(Edit[CaseView]):
+class CorrectRegistration(VersionedEdit[CaseView]):
     """Correct a typing error in a person's case. Omitted details and answers are unchanged.
 
     Raises ActionNotOpen for a firm's case, and InvalidRequest if nothing changes.
@@ -59,7 +59,7 @@ class CorrectRegistration(Edit[CaseView]):
     postal_address: PostalAddress | None = None
     values: dict[str, Any] = {}
     """The corrected answers; null removes one."""
-    within_area: bool = False
+    within_area: Replaced = False
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
@@ -77,7 +77,7 @@ class ListUnlinkedAppeals(Query[UnlinkedAppeals]):
     access = staff(*STAFF_READERS)
 
 
-class LinkAppeal(Command[CaseView]):
+class LinkAppeal(Command[CaseView], Versioned):
     """Apply an unlinked appeal, as far as it has come, to the decision that it contests.
 
     Raises ActionNotOpen, NothingToAppeal, and RoleMissing unless an approver applies a success.
@@ -106,7 +106,7 @@ class SendAdvanceNotice(Command[CaseView]):
     email: Email | None = None
 
 
-class IssueRepairOrder(Command[CaseView], Confirmable):
+class IssueRepairOrder(Command[CaseView], Versioned):
     """Order the repair, or replace the order with one that has a new deadline."""
 
     access = staff("approver")

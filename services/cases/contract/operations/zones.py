@@ -24,6 +24,7 @@ from services.chassis.messages import (
     OneLine,
     Query,
     ValidEmail,
+    Versioned,
     staff,
 )
 from services.chassis.norway import Property, ShownPhoneIfAny
@@ -73,7 +74,7 @@ class SetZoneContact(Edit[ZoneSetup]):
     ] = ""
 
 
-class RouteCase(Command[CaseView]):
+class RouteCase(Command[CaseView], Versioned):
     """Route a case to another zone, with a reason. Raises NoSuchZone."""
 
     access = staff(*STAFF_CORRESPONDENTS)

@@ -31,7 +31,7 @@ class CalendarEntry(Message):
     case: CaseLink
     firm: FirmRef
     firm_suspended: bool = False
-    """Whether the utility has suspended the firm of an order. Only staff are told."""
+    """Whether the utility has suspended the firm of an order. Shown only to staff."""
     place: str
     zone: str
     day: date = Field(alias="date")

@@ -95,6 +95,8 @@ class CaseRow(Message):
     """When the undecided application may count as granted; visible to staff only."""
     updated_at: datetime
     version: int
+    version_token: str = ""
+    """Send it with an action, which is then refused if the case has changed since."""
     urgent: bool = False
     """Whether the firm marked the case as urgent."""
     edited: Edited | None = None

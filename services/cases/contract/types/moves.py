@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
 from pydantic import AwareDatetime, Field
 
@@ -10,11 +10,11 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.registration import Registration
-from services.chassis.messages import Command, Confirmable, Message, firm, staff
+from services.chassis.messages import DEPRECATED, Command, Message, Versioned, firm, staff
 from services.chassis.messages.access import AccessPolicy
 
 
-class Move(Command[CaseView], Confirmable):
+class Move(Command[CaseView], Versioned):
     """Base class of lifecycle actions on a case.
 
     Each has an API route and a form on the case page.
@@ -44,7 +44,7 @@ class ApplicantRequest(Message):
     """Required from staff, and not accepted from a firm."""
 
 
-class OrderAction(Command[OrderView], Confirmable):
+class OrderAction(Command[OrderView], Versioned):
     """Base class of actions on a work order. Each has its own API route."""
 
     access = staff()
@@ -53,11 +53,8 @@ class OrderAction(Command[OrderView], Confirmable):
     """Deprecated: `access` says who performs the action."""
 
     order_id: str
-    seen: int | None = Field(default=None, ge=0)
-    """Length of the order's log when the caller read it.
-
-    Raises OrderMoved if the order was rescheduled since; None skips the check.
-    """
+    seen: Annotated[int | None, DEPRECATED] = Field(default=None, ge=0)
+    """The length of the order's log. Raises OrderMoved if the order was rescheduled since."""
 
 
 class StaffMove(Move):
@@ -67,13 +64,10 @@ class StaffMove(Move):
 
 
 class Judgement(StaffMove):
-    """Base class of staff actions that assess the case's content.
+    """Base class of the staff actions that had `seen` in earlier releases."""
 
-    Raises CaseChanged if it changed after the caller read it.
-    """
-
-    seen: AwareDatetime | None = None
-    """The case's `updated_at` when the caller read it; None skips the check."""
+    seen: Annotated[AwareDatetime | None, DEPRECATED] = None
+    """The case's `updated_at`. Raises CaseChanged after a firm's news or another proposal."""
 
 
 class ConfirmsObjections(StaffMove):

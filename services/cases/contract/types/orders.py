@@ -139,11 +139,13 @@ class OrderView(Message):
     """A work order with its available actions and history."""
 
     order_id: str
+    version_token: str = ""
+    """Send it with an action, which is then refused if the order has changed since."""
     number: str
     case: CaseLink
     firm: FirmRef
     firm_suspended: bool = False
-    """Whether the utility has suspended the firm. Only staff are told."""
+    """Whether the utility has suspended the firm. Shown only to staff."""
     contact: PersonRef | None
     kind: OrderKind
     kind_title: Texts

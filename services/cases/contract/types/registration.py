@@ -32,6 +32,7 @@ class UnlinkedAppeal(Message):
     """An appeal on paper that has not reached the case whose decision it contests."""
 
     appeal: CaseLink
+    version_token: str = ""
     received_at: datetime
     contested_number: str
     """The case number as it was typed."""

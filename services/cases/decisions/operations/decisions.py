@@ -7,9 +7,7 @@ from typing import Any
 
 from services.cases.case import letter_summary
 from services.cases.case.locked import LockedCase
-from services.cases.case.objections import (
-    ask_about_objections,
-)
+from services.cases.case.questions import ask_about_quotations
 from services.cases.case.texts import TextsForCase
 from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.events.decisions import (
@@ -47,18 +45,13 @@ from services.chassis.db.work import Work
 def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     """Propose a decision; the firm does not see the proposal.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, ConditionsMissing, and
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, and
     InvalidRequest if a question is unanswered or no other approver is available, unless confirmed.
     """
-    case, actor = LockedCase.load(work, request.case_id), work.actor
-    case.ensure_open("propose_decision", seen=request.seen)
-    ask_about_objections(case)
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("propose_decision")
     case.apply("propose_decision", facts={"outcome": request.outcome})
-    approvers = case.eligible_approvers(actor.user_id)
-    case.ask(
-        nobody_decides=actor.has("approver") and not approvers,
-        approvers_away=case.all_absent(approvers),
-    )
+    ask_about_quotations(case, request)
     ensure_conditions_fit(request.outcome, [*request.conditions, *request.undocumented])
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     case.row.proposal = ProposalView(
@@ -88,7 +81,7 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
     Raises the same errors as `propose_decision`, but asks no questions.
     """
     proposed, case = request.move, LockedCase.load(work, request.move.case_id)
-    case.ensure_open("propose_decision", seen=proposed.seen)
+    case.ensure_open("propose_decision")
     conditions = [*proposed.conditions, *proposed.undocumented]
     ensure_conditions_fit(proposed.outcome, conditions)
     return case.event(
@@ -105,10 +98,10 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
 def decline_proposal(request: DeclineProposal, work: Work) -> CaseView:
     """Return a proposal to the caseworker with a reason; its text is retained.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("decline_proposal", seen=request.seen)
+    case.ensure_open("decline_proposal")
     case.apply("decline_proposal", facts={"reason": request.reason})
     proposal: ProposalView = case.row.proposal  # type: ignore[assignment]  # one awaits approval
     approver = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
@@ -137,13 +130,11 @@ def take_back_proposal(request: TakeBackProposal, work: Work) -> CaseView:
 def decide_case(request: DecideCase, work: Work) -> CaseView:
     """Decide a case as proposed or with the approver's changes; the letter is issued afterwards.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, OwnProposal, CaseChanged, ConditionsMissing,
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, OwnProposal, ConditionsMissing,
     and InvalidRequest if a question is unanswered, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("decide", seen=request.seen)
-    ask_about_objections(case)
-    case.ask()
+    case.ensure_open("decide")
     row = case.row
     decision = _decision(case, request)
     outcome = decision.outcome
@@ -153,6 +144,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     if work.checks.apply("reasons") and row.proposal:
         ensure_reasons_fit(row.proposal, decision)
     case.apply("decide", outcome=outcome, facts={"outcome": outcome})
+    ask_about_quotations(case, decision)
     if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
         work.record("decided_alone", chain=f"case:{row.id}", facts={"outcome": outcome})
     row.decision = decision
@@ -243,14 +235,12 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
     """Give a preliminary statement (forhåndsuttalelse).
 
     A statement is advice: it needs no approval and cannot be appealed. Raises CaseNotFound,
-    RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question is unanswered, unless
+    RoleMissing, ActionNotOpen, and InvalidRequest if a question is unanswered, unless
     confirmed.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("answer_statement", seen=request.seen)
-    ask_about_objections(case)
+    case.ensure_open("answer_statement")
     case.apply("answer_statement")
-    case.ask()
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     case.row.interim_due_at = None
     case.row.decision = DecisionView(

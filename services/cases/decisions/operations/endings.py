@@ -6,9 +6,6 @@ from services.cases.appeals.steps import resume_on_appealed_case
 from services.cases.case import completion_letter, on_behalf, records, work_reports
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
-from services.cases.case.objections import (
-    ask_about_objections,
-)
 from services.cases.case.ordered_document import awaits_document
 from services.cases.contract.errors import BadExtension
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
@@ -22,17 +19,13 @@ from services.cases.contract.operations.endings import (
     ReportStart,
     UndoWorkReport,
 )
-from services.cases.contract.types.case import CaseView, asks_for_dispensation
+from services.cases.contract.types.case import CaseView
 from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
-from services.cases.domain.inspections import needs_reinspection
-from services.cases.domain.order_moves import HOLDS_A_CREW
 from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.domain.transitions.base import APPROVED
 from services.cases.domain.transitions.ending import ANSWERED
 from services.cases.domain.water import Water
 from services.cases.fees import charges
-from services.cases.meters.warnings import about_meters
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import cases, clocks, completion, orders
 from services.cases.surveys.explanations import ensure_survey_explained
@@ -44,22 +37,21 @@ from services.chassis.norway import start_of_day
 def close_case(request: CloseCase, work: Work) -> CaseView:
     """Close an answered case, or a notice that needs no answer.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if anything is
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, and InvalidRequest if anything is
     outstanding, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("close", seen=request.seen)
-    ask_about_objections(case)
+    case.ensure_open("close")
     if work.checks.apply("survey"):
         ensure_survey_explained(case, request.reason)
-    _ask_what_is_left(case, request)
+    unsent = Question("document_not_sent", request.accepts and awaits_document(case))
     if case.row.status == "received":
         take_if_unassigned(case)
     is_unanswered = case.row.lifecycle == "notice" and case.row.status in BEING_HANDLED
     is_unaccepted = is_unanswered and bool(case.work_terms or not request.accepts)
     if is_unaccepted:
         case.row.stage = "not_accepted"
-    case.apply("close", facts={"reason": request.reason})
+    case.apply("close", facts={"reason": request.reason}, asks=[unsent])
     case.row.interim_due_at = None
     case.emit(
         CaseClosed,
@@ -74,39 +66,14 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     return case.view()
 
 
-def _ask_what_is_left(case: LockedCase, request: CloseCase) -> None:
-    placed = orders.list_of_case(case.work.session, case.row.id)
-    left = {
-        "water_off": Water(placed).lacks_turn_on_order and Water(placed).off_since,
-        "somebody_comes": [
-            (each.id, each.starts_at)
-            for each in placed
-            if each.status in HOLDS_A_CREW and each.kind != "turn_on"
-        ],
-        "not_in_order": needs_reinspection(placed) and len(placed),
-        "work_not_done": case.row.status in APPROVED and case.work_terms and case.row.status,
-        "document_not_sent": request.accepts and awaits_document(case),
-        "question_open": case.row.asked_at,
-    }
-    case.work.checks.ask(*(Question(check, about) for check, about in left.items()))
-
-
 def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     """Acknowledge a notice, which allows the work to start or, if it is done, closes the case.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, and InvalidRequest if a question
     is unanswered, a meter is in doubt or a dispensation is asked for, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
-    accept(
-        case,
-        seen=request.seen,
-        questions={
-            "meter_in_doubt": work.checks.apply("meter_in_doubt") and about_meters(case),
-            "dispensation_open": asks_for_dispensation(case.row.form),
-        },
-        reason=request.reason,
-    )
+    accept(case, reason=request.reason)
     if case.row.status == "closed":
         LockedOrder.end_all(case, request.reason)
     return case.view()

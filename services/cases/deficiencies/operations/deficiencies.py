@@ -10,6 +10,7 @@ from typing import Any
 
 from services.cases.case.locked import LockedCase
 from services.cases.case.own_reference import may_be_foreign
+from services.cases.case.questions import ask_about_quotations
 from services.cases.case.texts import TextsForCase
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.case_type import CaseType
@@ -52,7 +53,7 @@ from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
 from services.cases.store import identity, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Refusal
-from services.chassis.messages.questions import Checks
+from services.chassis.messages.checks import Checks
 from services.chassis.norway import end_of_day, start_of_day
 
 YEAR = timedelta(days=365)
@@ -105,6 +106,7 @@ def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
         letters.save_prepared(work.session, request.case_id, letter)
     else:
         letters.delete_prepared(work.session, request.case_id)
+    case.row.updated_at = work.now
     facts = {"items": len(request.missing)}
     work.record("letter_prepared", chain=f"case:{request.case_id}", facts=facts)
     return case.view()
@@ -145,6 +147,7 @@ def send_letter(request: SendLetter, work: Work) -> CaseView:
     prepared = letters.get_prepared(work.session, request.case_id)
     if prepared is None:
         raise NothingPrepared
+    ask_about_quotations(case, prepared)
     letter, items = deficiency_letters.send(
         case,
         prepared.missing,

@@ -147,10 +147,10 @@ def accept_supplement(request: AcceptSupplement, work: Work) -> CaseView:
     """Accept the firm's answers, and assign the case to the caller if it is unassigned.
 
     The case counts as complete from when the answers arrived. If a corrected property is in another
-    zone, the case is routed there. Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged.
+    zone, the case is routed there. Raises CaseNotFound, RoleMissing, ActionNotOpen.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("accept_supplement", seen=request.seen)
+    case.ensure_open("accept_supplement")
     case.apply("accept_supplement")
     letter = _resume_processing(case)
     case.emit(SupplementAccepted, letter=letter.number if letter else 0)

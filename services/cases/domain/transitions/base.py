@@ -36,6 +36,8 @@ class Transition:
     emits: str
     """Name of the contract event that the transition publishes."""
     guards: tuple[str, ...] = ()
+    asks: tuple[str, ...] = ()
+    """What the user must confirm first; see `case/questions.py`."""
     outcome: str = ""
     clock: Clock = "untouched"
     optional: bool = False

@@ -32,6 +32,7 @@ def _decide(target: Status) -> Transition:
         "staff",
         "DecisionRecorded",
         guards=("is_approver", "not_own_proposal"),
+        asks=("objections", "open_question"),
         outcome=target,
         clock="stop",
     )
@@ -46,6 +47,7 @@ DECISION: tuple[Transition, ...] = (
         "staff",
         "DecisionProposed",
         guards=("is_caseworker",),
+        asks=("objections", "open_question", "approvers"),
         internal=True,
     ),
     Transition(
@@ -92,6 +94,7 @@ STATEMENT: tuple[Transition, ...] = (
         "staff",
         "StatementGiven",
         guards=("handles_cases",),
+        asks=("objections", "open_question"),
         clock="stop",
     ),
     reassign("statement_given"),

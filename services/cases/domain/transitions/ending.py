@@ -17,6 +17,7 @@ def close(*sources: Status) -> Transition:
         "staff",
         "CaseClosed",
         guards=("handles_cases",),
+        asks=("objections", "left_by_closing", "open_question"),
         clock="stop",
         optional=True,
     )

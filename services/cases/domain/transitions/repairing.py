@@ -23,7 +23,7 @@ def _by_notice(action: str, source: Status, target: Status, emits: str) -> Trans
 
 REPAIR: tuple[Transition, ...] = (
     _letter("send_advance_notice", "draft"),
-    _letter("issue_repair_order", "in_progress", "is_approver"),
+    replace(_letter("issue_repair_order", "in_progress", "is_approver"), asks=("objections",)),
     reassign("in_progress", "appealed"),
     _by_notice("close", "in_progress", "closed", "CaseClosed"),
     _by_notice("reopen", "closed", "in_progress", "CaseReopened"),

@@ -89,6 +89,7 @@ WORKING: tuple[Transition, ...] = (
         "staff",
         "DocumentationApproved",
         guards=("handles_cases", "documentation_complete"),
+        asks=("objections", "open_question", "left_by_completing"),
         clock="stop",
     ),
     Transition(
@@ -153,6 +154,7 @@ ACCEPTING = Transition(
     "staff",
     "NoticeAccepted",
     guards=("handles_cases", "work_follows"),
+    asks=("objections", "open_question", "dispensation"),
     clock="stop",
     optional=True,
 )

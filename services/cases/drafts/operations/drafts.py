@@ -10,6 +10,7 @@ from typing import Any
 from services.cases.case import answer_warnings, on_behalf
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.service_area import find_outside
+from services.cases.case.versions import ensure_draft_version
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import ActionNotOpen, NoSuchVersion
@@ -56,7 +57,7 @@ def save_form(request: SaveForm, work: Work) -> CaseView:
     that the form cannot produce.
     """
     draft = LockedDraft.load_for(work, request.case_id, "save_form")
-    draft.ensure_version(request.version)
+    ensure_draft_version(draft.row, request.version)
     if request.title is not None:
         draft.row.title = request.title
     before = draft.type.attachments(draft.row.form)
@@ -144,7 +145,7 @@ def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, StaleVersion, NoSuchVersion.
     """
     draft = LockedDraft.load_for(work, request.case_id, "restore_draft")
-    draft.ensure_version(request.version)
+    ensure_draft_version(draft.row, request.version)
     changes = drafts.list_changes(work.session, request.case_id)
     wanted = next((change for change in changes if change.version == request.to), None)
     if wanted is None:
@@ -184,7 +185,7 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
     """
     case = VisibleCase.load(work, request.case_id)
     outside = find_outside(case)
-    problems = [*case.find_problems(), *(outside if request.within_area else [])]
+    problems = [*case.find_problems(), *(outside if work.checks.apply("area") else [])]
     incomplete = {problem.step for problem in problems}
     steps = [step.key for step in case.type.definition.steps]
     is_draft = case.row.status == "draft"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.cases.case import answer_warnings
 from services.cases.case.locked import LockedCase
 from services.cases.case.service_area import find_outside
+from services.cases.case.versions import ensure_draft_version
 from services.cases.case_rules import intake
 from services.cases.contract.errors import FormIncomplete
 from services.cases.contract.events.life import CaseSubmitted
@@ -29,7 +30,7 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     row = case.row
     if request.version is not None and row.status == "draft":
-        case.ensure_version(request.version)
+        ensure_draft_version(case.row, request.version)
     if row.status == "draft" and case.type.map_fields:  # a layer may have changed since the save
         case.set_form(row.form, row.unfinished)
     if work.checks.apply("warnings"):

@@ -185,7 +185,7 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
     Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and the window and answer
     errors of `place_order`.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
+    order = LockedOrder.load(work, request.order_id, sets_time=True)
     order.ensure_open("change")
     book, turn_on = order.open_book(), TurnOn(order)
     details = restore_withheld(request.details or order.row.details, order.row.details)
@@ -207,7 +207,7 @@ def cancel_order(request: CancelOrder, work: Work) -> OrderView:
     Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and InvalidRequest if the water
     would stay off, unless the firm confirms and states who will turn it on.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id)
     order.apply("cancel", reason=request.reason)
     stays_off = order.leaves_water_off
     error = FieldError(field="reason", code="who_turns_on")

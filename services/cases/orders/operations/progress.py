@@ -46,7 +46,7 @@ def accept_order(request: AcceptOrder, work: Work) -> OrderView:
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id)
     if order.row.with_shut_off and order.row.status in CONFIRMED:  # a client may accept both
         work.actor.ensure_role(*ORDER_HANDLERS)
         return order.view()
@@ -66,7 +66,7 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
     Raises OrderNotFound, ActionNotOpen, RoleMissing, NoSuchCrew, NoWorkThatDay, WindowTaken, and
     InvalidRequest for an unusual time that is not confirmed.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
+    order = LockedOrder.load(work, request.order_id, sets_time=True)
     order.ensure_open("move")
     before, status, book = order.window, order.row.status, order.open_book()
     booked = book.take_for_zone(request.wanted, request.crew)
@@ -106,7 +106,7 @@ def reject_order(request: RejectOrder, work: Work) -> OrderView:
     Raises OrderNotFound, ActionNotOpen, RoleMissing, and InvalidRequest if the water would stay
     off, unless confirmed.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id)
     order.apply("reject", reason=request.reason)
     stays_off = order.leaves_water_off
     error = FieldError(field="reason", code="water_stays_off")
@@ -131,7 +131,7 @@ def complete_order(request: CompleteOrder, work: Work) -> OrderView:
     unless confirmed.
     """
     if work.checks.apply("before_window"):
-        order = LockedOrder.load(work, request.order_id, seen=request.seen)
+        order = LockedOrder.load(work, request.order_id)
         order.ensure_open("complete")
         starts_at = order.row.starts_at
         work.checks.ask(Question("before_window", starts_at and work.now < starts_at and starts_at))
@@ -151,14 +151,14 @@ def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
 
     Raises OrderNotFound, RoleMissing, and ActionNotOpen after a day or if it is superseded.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id)
     order.reopen(request.reason)
     order.emit(OrderReopened, reason=request.reason)
     return order.view()
 
 
 def _progress(request: OrderAction, work: Work, reason: str = "", note: str = "") -> OrderView:
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id)
     order.apply(request.action, reason=reason)
     if note:
         order.add_internal_note(note)
@@ -184,7 +184,7 @@ def report_wasted_trip(request: ReportWastedTrip, work: Work) -> OrderView:
 
 
 def _postpone(request: OrderAction, work: Work, reason: str) -> OrderView:
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id)
     order.apply(request.action, reason=reason)
     wasted = request.action == "wasted_trip"
     order.row.wasted_trips += wasted

@@ -41,9 +41,9 @@ def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
 
 def correct_party(request: CorrectParty, work: Work) -> CaseView:
     party, row = parties.lock(work, request.party_id)
-    case = LockedCase(work, row)
     if row.submitted_at is None:
         raise CaseNotFound
+    case = LockedCase.current(work, row)
     before = {"role": party.role, "right": party.right}
     after = {"role": request.role, "right": request.right}
     if before != after:

@@ -128,10 +128,11 @@ def end_party(request: EndParty, work: Work) -> Nothing:
         raise CaseInvitationNotFound
     work.actor.ensure_role(*FIRM_WRITERS)
     had_access = party.state == "active"
+    may_read = had_access or work.actor.firm_id == row.firm.firm_id
+    case = LockedCase.current(work, row) if may_read else LockedCase(work, row)
     party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
     orders.reassign_to_applicant(work.session, row, party.firm_id)
-    case = LockedCase(work, row)
     case.note("end_party", {"firm": party.firm.name, "role": party.role})
     case.emit(PartyEnded, party=party.firm, role=party.role)
     if had_access:

@@ -34,7 +34,7 @@ from services.cases.drafts.withdrawal import withdraw
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import case_types, identity, submissions, zones
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.messages import Actor, FieldError, InvalidRequest, Question
 from services.chassis.norway import start_of_day
 
 MAX_AGE = timedelta(days=366)
@@ -59,8 +59,7 @@ def register_case(request: RegisterCase, work: Work) -> CaseView:
     row.status, row.channel = "submitted", request.channel
     row.submitted_at = start_of_day(request.received_on)
     case.note("register", {"received_on": request.received_on.isoformat()})
-    if request.within_area:
-        _ensure_within_area(case)
+    _ask_about_area(case)
     _ensure_reference_holds(case)
     submissions.add(work, row).at = row.submitted_at
     receive(case, {}, by=Actor.system("cases", row.utility))
@@ -86,7 +85,7 @@ def _ensure_reference_holds(case: LockedCase) -> None:
 def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     """Correct the person's details and answers; the journal gets the old and the new values.
 
-    Raises CaseNotFound, Overtaken, ActionNotOpen, InvalidForm, InvalidRequest.
+    Raises CaseNotFound, ActionNotOpen, InvalidForm, InvalidRequest.
     """
     case = LockedCase.load(work, request.case_id)
     row, before, person = case.row, case.row.form, case.row.addressee
@@ -126,7 +125,7 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
         row.withheld = row.withheld.with_answers({x: form[x] for x in changed if x in form})
     case.emit(RegistrationCorrected, record=record)
     if case.type.property_field in changed:
-        _follow_property(case, zone, within_area=request.within_area)
+        _follow_property(case, zone)
     if case.type.case_field in changed:
         _ensure_reference_holds(case)
         if followed := lock_followed_case(case):
@@ -168,10 +167,9 @@ def _zone_of_property(case: LockedCase) -> str:
     return zones.route(case.work.session, case.row.utility, case.type.properties(case.row.form))
 
 
-def _follow_property(case: LockedCase, zone_before: str, *, within_area: bool) -> None:
+def _follow_property(case: LockedCase, zone_before: str) -> None:
     """Move the case to the corrected property's zone, unless a person or a rule chose its own."""
-    if within_area:
-        _ensure_within_area(case)
+    _ask_about_area(case)
     if case.row.zone == zone_before != (zone := _zone_of_property(case)):
         case.route(zone)
         LockedOrder.route_all(case)
@@ -184,8 +182,10 @@ def cancel_registration(request: CancelRegistration, work: Work) -> CaseView:
     return case.view()
 
 
-def _ensure_within_area(case: LockedCase) -> None:
-    """Raise InvalidForm for each property that the utility does not serve."""
-    if outside := find_outside(case):
-        errors = [FieldError(field=x.field, code=x.code, facts=x.facts) for x in outside]
-        raise InvalidForm(errors=errors)
+def _ask_about_area(case: LockedCase) -> None:
+    """Ask about each property that the utility does not serve."""
+    errors = [FieldError(field=x.field, code=x.code, facts=x.facts) for x in find_outside(case)]
+    try:
+        case.work.checks.ask(*(Question("area", each, each) for each in errors))
+    except InvalidRequest as refusal:  # the refusal's code in earlier releases
+        raise InvalidForm(errors=refusal.errors) from None

@@ -10,6 +10,7 @@ from dataclasses import replace
 from services.cases.appeals.steps import contests, handle_appeal, start_appeal_by_case
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
+from services.cases.case.versions import token_of
 from services.cases.contract.errors import ActionNotOpen, NothingToAppeal
 from services.cases.contract.operations.staff_cases import LinkAppeal, ListUnlinkedAppeals
 from services.cases.contract.types.case import CaseView
@@ -27,6 +28,7 @@ def list_unlinked_appeals(_request: ListUnlinkedAppeals, work: Work) -> Unlinked
         decided = case.find_followed_case()
         items.append(
             UnlinkedAppeal(
+                version_token=token_of(row),
                 appeal=CaseLink(case_id=row.id, number=row.number),
                 received_at=row.begun_at,
                 contested_number=row.form[paper_appeals.REFERENCE],

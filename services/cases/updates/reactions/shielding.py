@@ -32,13 +32,19 @@ def on_text_withheld(event: TextWithheld, work: Work) -> None:
     passages = frozenset(event.passages)
     if row.lifecycle == "appeal":  # its answers are also shown as the appeal's text
         passages |= passages_of(*(str(each) for values in answers.values() for each in values))
+    before = row.withheld or Withheld()
     row.withheld = Withheld(
         revision=event.revision,
         messages=[key for kind, _, key in sources if kind == "message"],
         answers=answers,
         client=client,
         passages=passages,
+        phrases=frozenset(event.phrases),
+        applicant_id=row.firm.firm_id,
+        unpublished_phrases=frozenset(event.unpublished_phrases),
     )
+    if row.withheld.is_empty and before.is_empty:  # firms get no sign of a `public` shielding
+        return
     _publish(case)
 
 

@@ -73,6 +73,7 @@ class StartUpload(Command[UploadView]):
     """
 
     access = firm(scope="documents:write") | staff()
+    cannot_conflict = "It only adds something."
 
     case_id: str
     filename: str = Field(min_length=1, max_length=200)
@@ -343,6 +344,7 @@ class StartPhoto(Command[UploadView]):
     """
 
     access = PUBLIC
+    cannot_conflict = "It only adds something."
 
     reference: str = Field(pattern=r"^[AF]-[0-9A-Z]{6}$")
     filename: str = Field(min_length=1, max_length=200)

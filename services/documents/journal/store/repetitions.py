@@ -15,19 +15,24 @@ from services.documents.contract.types import Shield, ShieldScope
 from services.documents.journal.generated_text import GeneratedText
 from services.documents.journal.rules import names_file
 from services.documents.model import CaseAccess, Document, LetterJob, RecordSheet, Shielding
-from services.documents.store.access import shown_to_firms
+from services.documents.model.shieldings import Reach
+from services.documents.store.access import shown_to_firms, shown_to_parties
+
+_PUBLIC: ShieldScope = "public"
+_DECISIONS = ("decision", "statement", "acceptance", "repair_order")
 
 
 class Cause(NamedTuple):
     """The shielding that a generated document would defeat."""
 
     terms: Shield
+    reach: Reach
     is_repeated: bool
     """Whether the document repeats the entry's text, and does not merely name its file."""
 
 
-def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> list[Document]:
-    """List the documents visible to firms that repeat the entry or name its file.
+def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> dict[Document, Reach]:
+    """Return the documents that repeat the entry or name its file, with the shielding they need.
 
     A name reveals nothing while another file with that name is visible within the scope.
     """
@@ -35,16 +40,33 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> lis
     is_name_secret = entry.filename not in _names(session, case_id, is_other, _shown(scope))
     of_person = _identifies_person(session, entry)
     is_source = ~is_other | Document.private_party if of_person else ~is_other
-    sources = _generated(session, case_id, is_source).values()
-    found = [
-        row
-        for row, text in _generated(session, case_id, shown_to_firms() & is_other).items()
-        if any(map(text.repeats, sources))
-        or (is_name_secret and names_file(text.content, entry.filename))
-    ]
+    sources = _generated(session, case_id, is_source)
+    own, found = sources.get(entry), {}
+    for row, text in _generated(session, case_id, shown_to_firms() & is_other).items():
+        is_copy = any(map(text.repeats, sources.values()))
+        if is_copy or (is_name_secret and names_file(text.content, entry.filename)):
+            found[row] = _reach(
+                scope, row, is_version=any(map(text.is_version_of, sources.values()))
+            )
+        elif own and text.quoted(own.phrases):
+            found[row] = _reach(scope, row, is_quotation=True)
     if of_person:
-        found += _list(session, case_id, Document.private_party.is_(True), is_other)
-    return list(dict.fromkeys(found))
+        theirs = _list(session, case_id, Document.private_party.is_(True), is_other)
+        found |= {row: _reach(scope, row) for row in theirs}
+    return found
+
+
+def _reach(
+    scope: ShieldScope, row: Document, *, is_quotation: bool = False, is_version: bool = False
+) -> Reach:
+    """Return whom a revealing document is hidden from.
+
+    The applicant retains a decision about it, and what people have written to or for it.
+    """
+    if scope == "public":
+        return Reach.PUBLIC
+    is_decision = row.letter in _DECISIONS and not (row.private_party or is_version)
+    return Reach.OTHER_FIRMS if is_decision or is_quotation else Reach.ALL_FIRMS
 
 
 def _identifies_person(session: Session, entry: Document) -> bool:
@@ -107,28 +129,28 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
     identifying = {entry for entry, _ in shielded if _identifies_person(session, entry)}
     of_person = _generated(session, row.case_id, inheriting).values() if identifying else ()
     repeats_person = row in texts and any(map(texts[row].repeats, of_person))
-    scopes: tuple[ShieldScope, ...] = ("party", "public")
-    for scope in scopes:
-        reaching = {
-            entry: each.terms(scope=scope)
-            for entry, each in shielded
-            if scope == "public" or (each.scope == "party" and not each.widened)
-        }
-        for entry, terms in reaching.items():
-            repeats = row in texts and entry in texts and texts[row].repeats(texts[entry])
-            if repeats or ((row.private_party or repeats_person) and entry in identifying):
-                return Cause(terms, is_repeated=True)
-        if row not in texts:
-            continue
-        shown = _names(session, row.case_id, _shown(scope))
-        for entry, terms in reaching.items():
-            if entry.filename not in shown and names_file(texts[row].content, entry.filename):
-                return Cause(terms, is_repeated=False)
-    return None
+    text, causes = texts.get(row), []
+    for entry, each in shielded:
+        own = texts.get(entry)
+        scope: ShieldScope = "public" if each.widened else each.scope
+        is_of_person = (row.private_party or repeats_person) and entry in identifying
+        if is_of_person or (text and own and text.repeats(own)):
+            others = [*of_person, own] if own else of_person
+            is_version = bool(text and any(map(text.is_version_of, others)))
+            causes.append(Cause(each.terms(), _reach(scope, row, is_version=is_version), True))
+        elif text and own and text.quoted(own.phrases):
+            causes.append(Cause(each.terms(), _reach(scope, row, is_quotation=True), True))
+        elif text and names_file(text.content, entry.filename):
+            causes += [
+                Cause(each.terms(), _reach(within, row), False)
+                for within in dict.fromkeys((scope, _PUBLIC))
+                if entry.filename not in _names(session, row.case_id, _shown(within))
+            ]
+    return max(causes, key=lambda cause: (cause.reach, cause.is_repeated), default=None)
 
 
 def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
-    """Return the `sources` and `passages` of the entries that staff have shielded from firms.
+    """Return the fields of `TextWithheld` for the entries that staff have shielded from firms.
 
     They include the entries and later outcomes of a shielded person's case, and letters' versions.
     A passage is no secret if a letter that firms can open has it too, such as a standard text.
@@ -150,7 +172,25 @@ def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
         for text in _generated(session, case_id, is_open_letter).values():
             passages -= text.shown
     sources = [row.source for row in entries if row.source]
-    return {"sources": sorted(sources), "passages": sorted(passages)}
+    is_open = shown_to_firms() & shown_to_parties()
+    return {
+        "sources": sorted(sources),
+        "passages": sorted(passages),
+        "phrases": _phrases(session, case_id, own, is_open),
+        "unpublished_phrases": _phrases(
+            session, case_id, _shielded(~Shielding.along), _shown("public")
+        ),
+    }
+
+
+def _phrases(
+    session: Session, case_id: str, secret: ColumnElement[bool], is_open: ColumnElement[bool]
+) -> list[str]:
+    """Return the phrases of the `secret` entries, except those that staff have left open."""
+    found = frozenset().union(*(x.phrases for x in _generated(session, case_id, secret).values()))
+    for text in _generated(session, case_id, is_open).values() if found else ():
+        found -= text.quoted(found)
+    return sorted(found)
 
 
 def list_inherited(session: Session, now: datetime) -> Sequence[Document]:

@@ -90,7 +90,7 @@ def erase_me(_request: EraseMe, work: Work) -> Nothing:
     """Permanently erase the caller's account.
 
     Memberships are ended first, so that no firm or utility loses its last administrator. Raises
-    OnHold, LastAdministrator.
+    OnHold, LockedByUtility, LastAdministrator.
     """
     ensure_owner(work)
     ensure_not_on_hold(work)

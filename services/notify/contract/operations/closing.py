@@ -6,11 +6,11 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Confirmable, Lines, Replaced, staff
+from services.chassis.messages import Command, Lines, Replaced, Versioned, staff
 from services.notify.contract.types.incidents import ClosedIncidents, IncidentCause, IncidentRow
 
 
-class ResolveIncident(Command[IncidentRow], Confirmable):
+class ResolveIncident(Command[IncidentRow], Versioned):
     """Close an incident, recording its cause and what was done.
 
     `water` is required if the water was shut off and has not been turned on again. With
@@ -33,6 +33,7 @@ class ResolveSource(Command[ClosedIncidents]):
     """
 
     access = staff("duty_officer")
+    cannot_conflict = "It closes a flood of reports, and must not fail on one of them."
 
     reference: str
     only: list[str] | None = Field(default=None, min_length=1, max_length=200)
@@ -48,5 +49,6 @@ class ReopenIncident(Command[IncidentRow]):
     """Reopen an incident and all others that were closed with it."""
 
     access = staff("duty_officer")
+    cannot_conflict = "It restores what closing ended, and leaves an open incident alone."
 
     reference: str

@@ -6,11 +6,12 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, OneLine, staff
+from services.chassis.messages import Command, Lines, OneLine, Versioned, staff
+from services.chassis.messages.released_checks import VersionedEdit
 from services.notify.contract.types.incidents import IncidentRow, IncidentStep
 
 
-class RecordStep(Command[IncidentRow]):
+class RecordStep(Command[IncidentRow], Versioned):
     """Record a step such as "crew sent" or "water off". The first step also acknowledges the
     incident.
 
@@ -27,6 +28,7 @@ class WriteIncidentLog(Command[IncidentRow]):
     """Add a note to the incident's append-only log. Raises IncidentNotFound."""
 
     access = staff("duty_officer")
+    cannot_conflict = "It only adds something."
 
     reference: str
     text: Annotated[str, Field(min_length=1, max_length=4000), Lines]
@@ -39,12 +41,13 @@ class RemovePhoto(Command[IncidentRow]):
     """
 
     access = staff("duty_officer")
+    cannot_conflict = "It names one file, and leaves the others."
 
     reference: str
     document_id: str = Field(max_length=64)
 
 
-class DescribeIncident(Edit[IncidentRow]):
+class DescribeIncident(VersionedEdit[IncidentRow]):
     """Replace an incident's severity and findings; every field is overwritten.
 
     Raises IncidentNotFound, Overtaken, and rejects a firm that is not approved.

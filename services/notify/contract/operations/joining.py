@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command, staff
+from services.chassis.messages import Command, Versioned, staff
 from services.notify.contract.types.incidents import IncidentRow
 
 
-class JoinIncidents(Command[IncidentRow]):
+class JoinIncidents(Command[IncidentRow], Versioned):
     """Merge an incident into another, and return the other.
 
     Raises IncidentNotFound, NotToBeJoined.
@@ -18,7 +18,7 @@ class JoinIncidents(Command[IncidentRow]):
     into: str
 
 
-class PartIncident(Command[IncidentRow]):
+class PartIncident(Command[IncidentRow], Versioned):
     """Split a merged report off as its own incident. Raises IncidentNotFound."""
 
     access = staff("duty_officer")

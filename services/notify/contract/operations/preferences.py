@@ -26,6 +26,7 @@ class MuteCase(Command[Preferences]):
     """Mute or unmute a case's optional notifications for the caller."""
 
     access = firm() | staff()
+    cannot_conflict = "It changes only the caller's own marks."
 
     case_id: Annotated[str, Field(min_length=1, max_length=64)]
     muted: bool = True

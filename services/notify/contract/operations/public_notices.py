@@ -7,15 +7,17 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from services.chassis.messages import (
+    DEPRECATED,
     PUBLIC,
     Command,
-    Edit,
     Lines,
     Nothing,
     OneLine,
     Query,
+    Versioned,
     staff,
 )
+from services.chassis.messages.released_checks import VersionedEdit
 from services.chassis.norway import Instant, NoNationalId
 from services.notify.contract.roles import NOTICE_AUTHORS
 from services.notify.contract.types.public_notices import (
@@ -53,11 +55,10 @@ class GetPublicNotice(Query[PublicNotices]):
     notice_id: str
 
 
-class WritePublicNotice(Edit[PublicNoticeView]):
+class WritePublicNotice(VersionedEdit[PublicNoticeView]):
     """Create or update a draft notice from the template of its kind.
 
-    `seen` is the draft's `revision`. Raises PublicNoticeNotFound, PublicNoticeMisplaced,
-    IncidentNotFound, Overtaken.
+    Raises PublicNoticeNotFound, PublicNoticeMisplaced, IncidentNotFound.
     """
 
     access = staff(*NOTICE_AUTHORS)
@@ -77,8 +78,8 @@ class WritePublicNotice(Edit[PublicNoticeView]):
     note: dict[Literal["nb", "nn", "en"], Note] = {}
 
 
-class PublishPublicNotice(Command[PublicNoticeView]):
-    """Publish a draft notice, provided that it still has the given revision.
+class PublishPublicNotice(Command[PublicNoticeView], Versioned):
+    """Publish a draft notice, which needs its `version_token`.
 
     Raises PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded.
     """
@@ -86,12 +87,12 @@ class PublishPublicNotice(Command[PublicNoticeView]):
     access = staff(*NOTICE_AUTHORS)
 
     notice_id: str
-    revision: int
+    revision: Annotated[int | None, DEPRECATED] = None
     to_firms: bool = True
     """Whether to also e-mail the notice to every approved firm."""
 
 
-class DiscardPublicNotice(Command[Nothing]):
+class DiscardPublicNotice(Command[Nothing], Versioned):
     """Delete a draft notice. Raises PublicNoticeNotFound."""
 
     access = staff(*NOTICE_AUTHORS)

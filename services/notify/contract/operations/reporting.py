@@ -10,12 +10,12 @@ from pydantic import Field
 from services.chassis.messages import (
     PUBLIC,
     Command,
-    Edit,
     Lines,
     Nothing,
     Query,
     staff,
 )
+from services.chassis.messages.released_checks import VersionedEdit
 from services.notify.contract.types.emergencies import (
     EmergencyReport,
     FoundPlace,
@@ -44,7 +44,7 @@ class ReportEmergency(Command[IncidentRow]):
     """
 
 
-class WriteDownReport(Edit[IncidentRow]):
+class WriteDownReport(VersionedEdit[IncidentRow]):
     """Record a report taken by phone. Its author becomes responsible and is not paged.
 
     Raises IncidentNotFound, Overtaken.
@@ -80,6 +80,7 @@ class SendStatusLink(Command[Nothing]):
     """
 
     access = PUBLIC
+    cannot_conflict = "Repeating it changes nothing."
 
     reference: str
     secret: str = Field(pattern=r"^[0-9a-f]{1,64}$", repr=False)
@@ -93,6 +94,7 @@ class KeepRecording(Command[Nothing]):
     """
 
     access = PUBLIC
+    cannot_conflict = "It only adds something."
 
     reference: str
     recording: str = Field(pattern=r"^https?://[^\s]+$", max_length=500)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.chassis.messages import PUBLIC, Command, Query, staff
+from services.chassis.messages import PUBLIC, Command, Query, Versioned, staff
 from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAnswer
 
 
@@ -16,6 +16,7 @@ class AcknowledgeIncident(Command[IncidentRow]):
     """
 
     access = PUBLIC
+    cannot_conflict = "Paging is never refused, and the first acknowledgement wins."
 
     reference: str
     phone: str = ""
@@ -57,12 +58,13 @@ class PassOnIncident(Command[IncidentRow]):
     """
 
     access = PUBLIC
+    cannot_conflict = "Paging is never refused, and the first acknowledgement wins."
 
     reference: str
     phone: str
 
 
-class TakeOverIncident(Command[IncidentRow]):
+class TakeOverIncident(Command[IncidentRow], Versioned):
     """Take over an incident from a colleague, who is notified.
 
     Raises IncidentNotFound, IncidentMovedOn.
@@ -73,7 +75,7 @@ class TakeOverIncident(Command[IncidentRow]):
     reference: str
 
 
-class AskColleague(Command[IncidentRow]):
+class AskColleague(Command[IncidentRow], Versioned):
     """Ask a colleague, by call and SMS, to take over. Responsibility moves only when they accept.
 
     Raises IncidentNotFound, IncidentMovedOn, ColleagueNotFound.
@@ -89,5 +91,6 @@ class RingNext(Command[IncidentRow]):
     """Page the next person on call now. Raises IncidentNotFound, IncidentMovedOn."""
 
     access = staff("duty_officer")
+    cannot_conflict = "Paging is never refused, and the first acknowledgement wins."
 
     reference: str

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command, Nothing, Query, staff
+from services.chassis.messages import Command, Nothing, Query, Versioned, staff
 from services.notify.contract.types.incidents import PlacesLeftOff
 
 
@@ -12,7 +12,7 @@ class ListWaterLeftOff(Query[PlacesLeftOff]):
     access = staff()
 
 
-class RecordWaterOn(Command[Nothing]):
+class RecordWaterOn(Command[Nothing], Versioned):
     """Record that the water is on again after a closed incident. Repeating it does nothing.
 
     Raises IncidentNotFound, and IncidentMovedOn if the incident has been reopened.

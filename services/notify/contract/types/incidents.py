@@ -137,6 +137,7 @@ class PlaceLeftOff(Message):
     reference: str
     place: str
     closed_at: datetime
+    version_token: str = ""
     outdated_notice: str | None = None
     """Set if the water is on: the id of the notice that still says that it is off."""
 
@@ -216,8 +217,10 @@ class IncidentNotice(Message):
 class IncidentView(IncidentRow):
     """An incident with all its details and its log."""
 
+    version_token: str = ""
+    """Send it with an action, which is then refused if the incident has changed since."""
     version: str = ""
-    """The version of the editable fields: the report, the severity and the findings."""
+    """The value for the deprecated `seen`."""
     report: EmergencyReport
     """The report as submitted, for prefilling the edit form."""
     lat: float | None = None

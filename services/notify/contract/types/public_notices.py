@@ -40,7 +40,8 @@ class NoticeDesk(Message):
     """The fields of a public notice that only its authors and releasers see."""
 
     revision: int
-    """The draft's revision. Required to publish, so that only reviewed content is published."""
+    version_token: str = ""
+    """Required to publish, so that only reviewed content is published."""
     written_by: str
     released_by: str | None
     two_persons: bool

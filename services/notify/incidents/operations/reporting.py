@@ -61,7 +61,7 @@ def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
     A new report has no source, so it is never batched or closed with a flood. For an existing
     incident, the previous text is logged. Raises IncidentNotFound, Overtaken.
     """
-    fields = {name: getattr(request, name) for name in type(request).model_fields if name != "seen"}
+    fields = {name: value for name, value in request if name in EmergencyReport.model_fields}
     if fields.pop("reference"):
         incident = LockedIncident.load(work, request.reference, whole=False)
         request.ensure_newest(version(incident.row))

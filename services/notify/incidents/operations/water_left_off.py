@@ -7,7 +7,7 @@ from services.chassis.messages import Nothing
 from services.notify.contract.errors import IncidentMovedOn
 from services.notify.contract.operations.water_left_off import ListWaterLeftOff, RecordWaterOn
 from services.notify.contract.types.incidents import PlaceLeftOff, PlacesLeftOff
-from services.notify.incidents import water
+from services.notify.incidents import versions, water
 from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.store import incident_list
@@ -30,6 +30,7 @@ def list_water_left_off(_request: ListWaterLeftOff, work: Work) -> PlacesLeftOff
                 reference=row.reference,
                 place=view(row).place,
                 closed_at=row.resolved_at,
+                version_token=versions.token_of(session, row.reference),
                 outdated_notice=notice_id,
             )
             for row, notice_id in listed

@@ -3,11 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.chassis.messages import Actor, Nothing
+from services.chassis.messages import (
+    Actor,
+    Change,
+    FieldError,
+    InvalidRequest,
+    Nothing,
+    version_token,
+)
 from services.notify.contract.errors import (
     PublicNoticeMisplaced,
     PublicNoticeNotFound,
@@ -133,8 +141,10 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
     InvalidRequest if its end time has passed.
     """
     store.lock_publishing(work.session, work.actor.utility)
+    if request.revision is None and not request.version_token:
+        raise InvalidRequest(errors=[FieldError(field="version_token", code="missing")])
     draft = _draft(work, request.notice_id)
-    if draft.revision != request.revision:
+    if request.revision not in (None, draft.revision):
         raise PublicNoticeOvertaken
     if RULES[draft.kind].two_persons and draft.writer_id == work.actor.user_id:
         raise SecondPersonNeeded
@@ -165,11 +175,26 @@ def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
 
 
 def _draft(work: Work, notice_id: str) -> PublicNotice:
-    """Lock and return a draft. Raises PublicNoticeNotFound, also for a published notice."""
+    """Lock and return a draft. Raises Outdated, and PublicNoticeNotFound if it is published."""
     found = store.lock(work.session, work.actor.utility, notice_id)
+    if found:
+        work.checks.ensure_current(notice_id, partial(_changes_since, found))
     if found is None or found.published_at is not None:
         raise PublicNoticeNotFound
     return found
+
+
+def _changes_since(notice: PublicNotice, revision: int) -> list[Change]:
+    written_at = notice.written_at if notice.revision > revision else None
+    done = {
+        "write": (notice.written_by, written_at),
+        "publish": (notice.released_by or "", notice.published_at),
+    }
+    return [
+        Change(subject="notice", action=action, by=by, at=at)
+        for action, (by, at) in done.items()
+        if at
+    ]
 
 
 def _published(work: Work, notice_id: str) -> PublicNotice:
@@ -233,6 +258,7 @@ def _editor_view(
     is_last = notice.published_at is not None and notice.followed_at is None
     return NoticeDesk(
         revision=notice.revision,
+        version_token=version_token(notice.notice_id, notice.revision),
         written_by=notice.written_by,
         released_by=notice.released_by,
         two_persons=RULES[notice.kind].two_persons,

@@ -34,6 +34,10 @@ question:
 timeline:
   take_back_proposal: Proposal withdrawn
   settle_question: Question resolved
+  message: New message
+  note: New internal note
+  save_form: The draft was edited
+  prepare_letter: Draft of a deficiency letter saved
 withdraw_news:
   title: Unpublish news article
   words: Only editors will be able to read it. The text is kept as a draft.

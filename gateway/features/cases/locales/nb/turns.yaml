@@ -34,6 +34,10 @@ question:
 timeline:
   take_back_proposal: Forslaget er tatt tilbake
   settle_question: Spørsmål er avklart
+  message: Ny melding
+  note: Nytt internt notat
+  save_form: Utkastet er endret
+  prepare_letter: Utkast til mangelbrev lagret
 withdraw_news:
   title: Ta ned nyheten
   words: Ingen utenom redaksjonen kan lese den lenger. Teksten blir liggende som utkast.

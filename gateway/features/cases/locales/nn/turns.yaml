@@ -34,6 +34,10 @@ question:
 timeline:
   take_back_proposal: Forslaget er teke tilbake
   settle_question: Spørsmål er avklart
+  message: Ny melding
+  note: Nytt internt notat
+  save_form: Utkastet er endra
+  prepare_letter: Utkast til mangelbrev lagra
 withdraw_news:
   title: Ta ned nyhenda
   words: Ingen utanom redaksjonen kan lese ho lenger. Teksten blir liggjande som utkast.

@@ -50,9 +50,11 @@ journal:
   public_correspondent_yes: Yes, the name may appear in the public journal
   shielded_public: Not public
   kept_public: Hidden from the public
+  applicant_only: For the applicant only
+  kept_others: Hidden from the public and from firms other than the applicant
   redacted_copy: 'Redacted version:'
   letters: Documents that repeat its content or file name
-  letters_help: Those you select are restricted in the same way until the restriction is lifted.
+  letters_help: Those you select are restricted too, until the restriction is lifted. The applicant keeps the decision, and letters and messages that only quote.
   shield_at_once: Restrict it immediately
   shielded: Restricted
   kept: Hidden from firms
@@ -84,3 +86,4 @@ refusal:
   NothingToFollowUp: The document is not waiting to be followed up.
 field:
   sent_to_firm: The firm has received the document, and can no longer open it if you hide it. Tick the box to hide it anyway.
+  quotes_shielded: "This repeats restricted text: “{text}”. The applicant will be able to read it. It is hidden from others who cannot read the original."

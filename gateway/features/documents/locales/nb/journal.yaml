@@ -50,9 +50,11 @@ journal:
   public_correspondent_yes: Ja, navnet kan stå i offentlig journal
   shielded_public: Unntatt offentlighet
   kept_public: Skjermet for offentligheten
+  applicant_only: Bare for søkeren
+  kept_others: Skjermet for offentligheten og andre foretak enn søkeren
   redacted_copy: 'Sladdet utgave:'
   letters: Dokumenter som gjengir innholdet eller filnavnet
-  letters_help: De du krysser av for, skjermes på samme måte, fram til skjermingen oppheves.
+  letters_help: De du krysser av for, skjermes også, fram til skjermingen oppheves. Søkeren beholder vedtaket, og brev og meldinger som bare siterer.
   shield_at_once: Skjerm med en gang
   shielded: Skjermet
   kept: Skjermet for foretakene
@@ -84,3 +86,4 @@ refusal:
   NothingToFollowUp: Dokumentet venter ikke på oppfølging.
 field:
   sent_to_firm: Foretaket har fått dokumentet, og kan ikke åpne det lenger hvis du skjermer det. Kryss av for å skjerme det likevel.
+  quotes_shielded: "Dette gjentar skjermet tekst: «{text}». Søkeren får lese det, men det skjermes for dem som ellers ikke får lese originalen."

@@ -50,9 +50,11 @@ journal:
   public_correspondent_yes: Ja, namnet kan stå i offentleg journal
   shielded_public: Unnateke offentlegheit
   kept_public: Skjerma for offentlegheita
+  applicant_only: Berre for søkjaren
+  kept_others: Skjerma for offentlegheita og andre føretak enn søkjaren
   redacted_copy: 'Sladda utgåve:'
   letters: Dokument som gjev att innhaldet eller filnamnet
-  letters_help: Dei du kryssar av for, blir skjerma på same måte, fram til skjerminga blir oppheva.
+  letters_help: Dei du kryssar av for, blir òg skjerma, fram til skjerminga blir oppheva. Søkjaren får behalde vedtaket, og brev og meldingar som berre siterer.
   shield_at_once: Skjerm med ein gong
   shielded: Skjerma
   kept: Skjerma for føretaka
@@ -84,3 +86,4 @@ refusal:
   NothingToFollowUp: Dokumentet ventar ikkje på oppfølging.
 field:
   sent_to_firm: Føretaket har fått dokumentet, og kan ikkje opne det lenger om du skjermar det. Kryss av for å skjerme det likevel.
+  quotes_shielded: "Dette gjentek skjerma tekst: «{text}». Søkjaren får lese det, men det blir skjerma for dei som elles ikkje får lese originalen."

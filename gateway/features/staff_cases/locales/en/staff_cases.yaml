@@ -20,8 +20,6 @@ register_case:
   scan_title: "Scanned copy: {type}"
   scan_refused: The case is registered as {number}, but {file} was not attached.
   reference_help: Without a case number, no case in the portal changes. Leave it empty only if the case is not in the portal.
-  outside: The property is outside our area
-  outside_yes: The municipality number is correct
   fee_help: The price on the day of receipt applies. If the case type had no price then, no fee is charged.
   no_price: The case type has no price today. Unless it had one on the day of receipt, no fee is charged.
   listed_fee: Price on the day of receipt

@@ -20,8 +20,6 @@ register_case:
   scan_title: "Skannet kopi: {type}"
   scan_refused: Saken er registrert som {number}, men {file} ble ikke lagt ved.
   reference_help: Uten saksnummer blir ingen sak i portalen endret. La feltet stå tomt bare når saken ikke finnes i portalen.
-  outside: Eiendommen ligger utenfor området vårt
-  outside_yes: Kommunenummeret er riktig
   fee_help: Det er prisen på mottaksdagen som gjelder. Hadde sakstypen ingen pris da, blir det ikke gebyr.
   no_price: Sakstypen har ingen pris i dag. Hadde den heller ingen på mottaksdagen, blir det ikke gebyr.
   listed_fee: Pris på mottaksdagen

@@ -20,8 +20,6 @@ register_case:
   scan_title: "Skanna kopi: {type}"
   scan_refused: Saka er registrert som {number}, men {file} vart ikkje lagd ved.
   reference_help: Utan saksnummer blir inga sak i portalen endra. Lat feltet stå tomt berre når saka ikkje finst i portalen.
-  outside: Eigedomen ligg utanfor området vårt
-  outside_yes: Kommunenummeret er rett
   fee_help: Det er prisen på mottaksdagen som gjeld. Hadde sakstypen ingen pris då, blir det ikkje gebyr.
   no_price: Sakstypen har ingen pris i dag. Hadde han heller ingen på mottaksdagen, blir det ikkje gebyr.
   listed_fee: Pris på mottaksdagen

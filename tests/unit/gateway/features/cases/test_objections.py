@@ -65,7 +65,7 @@ async def test_bulk_action_confirms_nothing_and_says_why_it_skips(
     staff_client: AsyncClient, bus: Bus, action: str, move: type[AcceptNotice | DecideCase]
 ) -> None:
     bus.answer(move, REFUSAL)
-    form = {"do": action, "case_ids": "case-1", "seen.case-1": SEEN}
+    form = {"do": action, "case_ids": "case-1", "token.case-1": "case-1.7"}
     page = (await staff_client.post("/", data=form, headers=SIGNED)).text
     await staff_client.post("/", data={**form, "confirmed_objections": ID}, headers=SIGNED)
     assert [each.request.confirmed_objections for each in bus.of(move)] == [[], [ID]]

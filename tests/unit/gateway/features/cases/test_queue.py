@@ -160,11 +160,11 @@ async def test_rejected_form_retains_the_selection_and_the_version_seen(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     log_in(bus, "caseworker")
-    form = {"case_ids": "case-1", "seen.case-1": SEEN, "do": "assign", "person_id": ""}
+    form = {"case_ids": "case-1", "token.case-1": "case-1.7", "do": "assign", "person_id": ""}
     answer = await staff_client.post("/", data=form, headers=SIGNED)
     assert answer.status_code == 422
     assert 'aria-label="Merk sak 2026/1" checked' in answer.text
-    assert f'name="seen.case-1" value="{SEEN}"' in answer.text
+    assert 'name="token.case-1" value="case-1.7"' in answer.text
     empty = await staff_client.post("/", data={"do": "accept"}, headers=SIGNED)
     assert empty.status_code == 422
     assert "Merk minst én sak" in empty.text
@@ -174,10 +174,10 @@ async def test_preview_offers_the_enabled_action_for_the_version_shown(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     actions = [{"name": "accept_notice", "enabled": True}, {"name": "decide", "enabled": False}]
-    log_in(bus, "caseworker", "approver", actions=actions, updated_at=SEEN)
+    log_in(bus, "caseworker", "approver", actions=actions, version_token="case-1.7")
     headers = {**SIGNED, "HX-Request": "true", "HX-Target": "forhandsvisning"}
     part = (await staff_client.get("/?se=case-1", headers=headers)).text
-    assert f'name="seen.case-1" value="{SEEN}"' in part
+    assert 'name="token.case-1" value="case-1.7"' in part
     assert 'value="accept"' in part
     assert 'value="approve"' not in part
     assert bus.of(ListCases) == []

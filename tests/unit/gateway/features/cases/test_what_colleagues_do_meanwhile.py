@@ -10,7 +10,7 @@ from httpx import AsyncClient
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.decisions import DecideCase
 from services.chassis import clock
-from services.chassis.messages import Overtaken
+from services.chassis.messages import Outdated, Overtaken
 from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.enums import StaffRole
@@ -45,18 +45,22 @@ async def test_edit_conflict_shows_the_saved_and_typed_values(
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
     facts = IncidentFacts(streets="Storgata 1-9")
-    known = incident("A-222222", "Storgata 1").model_copy(update={"facts": facts, "version": "2"})
+    known = incident("A-222222", "Storgata 1").model_copy(
+        update={"facts": facts, "version_token": "A-222222.2"}
+    )
     bus.answer(GetIncident, known)
     bus.answer(ListIncidents, Incidents(items=[]))
-    bus.answer(DescribeIncident, Overtaken())
+    bus.answer(DescribeIncident, Outdated(changes=[]))
     address, headers = "/hendelser/A-222222/opplysninger", by_cookie("vigdis")
-    fields = {"seen": "1", "severity": "2", "streets": "", "crew": "Lag 2"}
+    fields = {"version_token": "A-222222.1", "severity": "2", "streets": "", "crew": "Lag 2"}
     page = await staff_client.post(address, data=fields, headers=headers)
     assert page.status_code == 409
     assert 'value="Lag 2"' in page.text
     assert "Nå er dette lagret: Storgata 1-9" in page.text
     assert "Nå er dette lagret: Kritisk" in page.text
-    assert 'name="seen" value="2"' in page.text, "so that it can be saved after all"
+    assert 'name="version_token" value="A-222222.2"' in page.text, (
+        "so that it can be saved after all"
+    )
     alone = await staff_client.post(
         address, data={**fields, "untouched": "streets severity"}, headers=headers
     )
@@ -66,9 +70,6 @@ async def test_edit_conflict_shows_the_saved_and_typed_values(
     assert '<option value="1" selected>' in alone.text
     assert "Nå er dette lagret" not in alone.text
     assert 'name="untouched" value="streets severity"' in alone.text
-    del fields["seen"]
-    unsaid = await staff_client.post(address, data=fields, headers=headers)
-    assert unsaid.status_code == 422, "no form forgets to say what it was filled in from"
 
 
 async def test_report_correction_uses_the_current_severity(
@@ -185,7 +186,7 @@ async def test_administrator_sees_that_a_user_is_on_call(
     assert said in page.text
 
 
-@pytest.mark.parametrize(("code", "chosen"), [("CaseChanged", []), ("OwnProposal", ["refused"])])
+@pytest.mark.parametrize(("code", "chosen"), [("Outdated", []), ("OwnProposal", ["refused"])])
 async def test_an_outcome_stays_chosen_unless_the_case_has_changed_meanwhile(
     staff_client: AsyncClient, bus: Bus, code: str, chosen: list[str]
 ) -> None:
@@ -205,7 +206,7 @@ async def test_a_replaced_proposal_fills_the_fields_that_the_approver_left_alone
     new |= {"proposed_by": {"person_id": "siri", "name": "Siri"}}
     actions = [{"name": "decide", "enabled": True}]
     show_case(bus, status="awaiting_approval", actions=actions, proposal=new)
-    bus.answer(DecideCase, RemoteRefusal("CaseChanged", "conflict"))
+    bus.answer(DecideCase, Outdated(changes=[]))
     old = {**outcome, "text": "Min grunn", "conditions": "Gammelt krav"}
     old |= {"untouched": "outcome conditions"}
 

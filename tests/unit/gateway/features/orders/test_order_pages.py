@@ -296,14 +296,14 @@ async def test_inspection_result_is_shown_on_the_order_and_the_case(
     headers = by_cookie("zone")
     page = (await staff_client.get("/bestillinger/B-1", headers=headers)).text
     assert re.findall(r"<summary>([^<]+)<", page) == ["I orden", "Ikke i orden"]
-    fields = {"reason": "Røret ligger for høyt", "seen": "1"}
+    fields = {"reason": "Røret ligger for høyt", "version_token": "o1.1"}
     await staff_client.post("/bestillinger/B-1/report_fault", data=fields, headers=headers)
     [sent] = bus.of(ReportFault)
-    assert (sent.request.reason, sent.request.seen) == (fields["reason"], 1)
+    assert (sent.request.reason, sent.request.version_token) == (fields["reason"], "o1.1")
 
     at = datetime(2026, 9, 4, 10, tzinfo=OSLO)
     entry = {"at": at, "action": "report_fault", "status": "not_in_order", "by": "Sonja", **fields}
-    del entry["seen"]
+    del entry["version_token"]
     failed = order(kind="inspection", status="not_in_order", log=[entry])
     show_case(bus, status="approved", orders=[failed])
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text

@@ -40,7 +40,7 @@ def paper_case(bus):
 
 
 @pytest.mark.parametrize(
-    ("code", "shown"), [("Overtaken", "Lagret svar"), ("ActionNotOpen", "Mitt svar")]
+    ("code", "shown"), [("Outdated", "Lagret svar"), ("ActionNotOpen", "Mitt svar")]
 )
 async def test_only_a_conflict_replaces_a_typed_answer(as_staff, bus, paper_case, code, shown):
     bus.answer(CorrectRegistration, RemoteRefusal(code, "conflict"))

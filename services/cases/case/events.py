@@ -1,0 +1,47 @@
+"""The fields that every event about a case has."""
+
+from __future__ import annotations
+
+from typing import Any, TypeVar
+
+from services.cases.case import records
+from services.cases.case.guarded import GuardedCase
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.domain.transitions.base import IN_FORCE
+
+E = TypeVar("E", bound=CaseEvent)
+
+
+def build(case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
+    row, actor = case.row, case.actor
+    if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
+        facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
+    if row.withheld and facts.get("client"):  # letters go to the firm
+        person = None if row.withheld.client else row.first_applicant
+        facts["client"] = case.type.client(row.withheld.form(row.form)) or person
+    properties = case.type.properties(row.form)
+    return event(
+        case_id=row.id,
+        revision=row.version,
+        number=row.number,
+        type=row.type,
+        type_title=row.type_title,
+        title=row.title,
+        status=row.status,
+        waiting_on=row.waiting_on,
+        firm=row.firm,
+        contact=row.contact,
+        caseworker=row.caseworker,
+        place=row.place,
+        customer="" if row.withheld and row.withheld.client else row.customer,
+        addressee=row.addressee,
+        registered=case.registered,
+        own_reference=row.own_reference,
+        properties=[each.line for each in properties],
+        cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
+        parties=row.parties,
+        has_withheld=bool(row.withheld and not row.withheld.is_empty),
+        duties_open=row.status in IN_FORCE and case.after_approval.duties_open,
+        previous_firms=row.previous_firms,
+        **facts,
+    )

@@ -1,0 +1,100 @@
+"""The questions that a transition names in `asks`, and the one about quoting shielded text."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Callable, Iterable, Sequence
+from typing import TYPE_CHECKING
+
+from pydantic import BaseModel
+
+from services.cases.case.objections import ask_about_objections
+from services.cases.case.plugins import PLUGINS
+from services.cases.contract.types.case import asks_for_dispensation
+from services.cases.domain.inspections import needs_reinspection
+from services.cases.domain.order_moves import HOLDS_A_CREW, UPCOMING
+from services.cases.domain.transitions.base import APPROVED, Transition
+from services.cases.domain.water import Water
+from services.cases.domain.withheld import free_text_of
+from services.cases.model import WorkOrder
+from services.cases.store import orders
+from services.chassis.messages import FieldError, Question
+from services.documents.contract.passages import quoted_in
+
+if TYPE_CHECKING:
+    from services.cases.case.locked import LockedCase
+
+EXCERPT_LENGTH = 200
+
+
+def ask_before(case: LockedCase, transition: Transition, more: Iterable[Question]) -> None:
+    """Ask the transition's questions, those of the plugins, and `more`."""
+    if "objections" in transition.asks:
+        ask_about_objections(case)
+    own = [each for name in transition.asks if name != "objections" for each in _ASK[name](case)]
+    added = [each for plugin in PLUGINS for each in plugin.questions(case, transition.action)]
+    case.work.checks.ask(*own, *added, *more)
+
+
+def ask_about_quotations(case: LockedCase, written: BaseModel | None) -> None:
+    """Ask staff about each line for the applicant that repeats a shielded entry."""
+    withheld = case.row.withheld
+    if withheld is None or case.by_firm or case.registered:
+        return
+    for line in free_text_of(written):
+        if quoted_in(line, withheld.unpublished_phrases):
+            facts = {"text": textwrap.shorten(line, EXCERPT_LENGTH, placeholder=" …")}
+            error = FieldError(field="", code="quotes_shielded", facts=facts)
+            case.work.checks.ask(Question(error.code, line.strip(), error))
+
+
+def list_ending_with(case: LockedCase) -> list[WorkOrder]:
+    """Return the orders that are cancelled if the case ends. A needed turn-on remains."""
+    placed = _orders(case)
+    needed = "turn_on" if Water(placed).is_off else None
+    return [x for x in placed if x.status in {*UPCOMING, "postponed"} and x.kind != needed]
+
+
+def _orders(case: LockedCase) -> Sequence[WorkOrder]:
+    return orders.list_of_case(case.work.session, case.row.id)
+
+
+def _approvers(case: LockedCase) -> list[Question]:
+    approvers = case.eligible_approvers(case.actor.user_id)
+    return [
+        Question("nobody_decides", case.actor.has("approver") and not approvers),
+        Question("approvers_away", case.all_absent(approvers) and sorted(approvers)),
+    ]
+
+
+def _left_by_closing(case: LockedCase) -> list[Question]:
+    placed, status = _orders(case), case.row.status
+    water, crews = Water(placed), [x for x in placed if x.status in HOLDS_A_CREW]
+    return [
+        Question("water_off", water.lacks_turn_on_order and water.off_since),
+        Question("somebody_comes", [(x.id, x.starts_at) for x in crews if x.kind != "turn_on"]),
+        Question("not_in_order", needs_reinspection(placed) and len(placed)),
+        Question("work_not_done", status in APPROVED and case.work_terms and status),
+    ]
+
+
+def _left_by_completing(case: LockedCase) -> list[Question]:
+    placed = _orders(case)
+    water = Water(placed)
+    check = "water_off" if water.lacks_turn_on_order else "turn_on_pending"
+    return [
+        Question("somebody_comes", [(x.id, x.starts_at) for x in list_ending_with(case)]),
+        Question("not_in_order", needs_reinspection(placed) and len(placed)),
+        Question(check, water.off_since, FieldError(field="", code="water_off")),
+    ]
+
+
+_ASK: dict[str, Callable[[LockedCase], list[Question]]] = {
+    "open_question": lambda case: [Question("question_open", case.row.asked_at)],
+    "dispensation": lambda case: [
+        Question("dispensation_open", asks_for_dispensation(case.row.form))
+    ],
+    "approvers": _approvers,
+    "left_by_closing": _left_by_closing,
+    "left_by_completing": _left_by_completing,
+}

@@ -1,0 +1,42 @@
+"""The version token, with which an action from an outdated page is refused."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from services.chassis.messages.questions import Confirmable
+from services.chassis.messages.refusal import Refusal
+from services.chassis.messages.wire import Message
+
+Subject = Literal["case", "order", "incident", "notice"]
+
+
+def version_token(subject_id: str, version: int) -> str:
+    """Return the token of a case, order, incident or notice. `version` must never decrease."""
+    return f"{subject_id}.{version}"
+
+
+class Versioned(Confirmable):
+    """Base class of the actions on a case, order, incident or notice.
+
+    An action that does not derive from it must say why in `cannot_conflict`.
+    """
+
+    version_token: str | None = Field(default=None, pattern=r"^\S{1,100}\.[0-9]{1,17}$")
+    """The `version_token` that the caller read. Raises Outdated if there is a change since."""
+
+
+class Change(Message):
+    """Something that a person did to a subject. It has no free text, which may be shielded."""
+
+    subject: Subject
+    action: str
+    by: str
+    at: datetime
+
+
+class Outdated(Refusal):
+    """The subject has changed since the caller read it; the fact `changes` lists how."""

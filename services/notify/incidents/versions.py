@@ -1,0 +1,28 @@
+"""An incident's version token, and the changes that outdate it."""
+
+from __future__ import annotations
+
+from sqlalchemy.orm import Session
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Change, version_token
+from services.notify.incidents.store import incident_log
+
+_NOT_HANDLING = frozenset({"photo", "photo_refused", "recording", "ring_by_lifeline"})
+_ADDITIONS = frozenset({"acknowledge", "note", "remove_photo", "ring_next"})
+"""What an officer may do by phone or in another window without outdating their own page."""
+
+
+def token_of(session: Session, reference: str) -> str:
+    return version_token(reference, len(incident_log.entries(session, [reference])))
+
+
+def changes_since(work: Work, reference: str, version: int) -> list[Change]:
+    """Return the handling that was logged after the first `version` entries."""
+    written = sorted(incident_log.entries(work.session, [reference]), key=lambda each: each.id)
+    return [
+        Change(subject="incident", action=each.kind, by=each.by_name, at=each.at)
+        for each in written[version:]
+        if each.kind not in _NOT_HANDLING
+        and not (each.by_name == work.actor.name and each.kind in _ADDITIONS)
+    ]

@@ -1,0 +1,159 @@
+"""Shielded text that somebody has typed again; see docs/behaviour/journal.md#quotations."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
+from services.cases.contract.operations.deficiencies import RequestInformation
+from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
+from services.cases.contract.operations.endings import CloseCase, ExtendCase
+from services.documents.contract.operations import GetDocument, ShieldDocument
+from services.documents.contract.passages import phrases_of, quoted_in
+from tests.storage.lives.other_cases import days
+from tests.support.markers import text_of
+
+SECRET = "Hei. Eieren ligger på sykehus med lymfekreft til våren, og kan ikke svare."
+QUOTE = "Dere opplyser at «eieren ligger på sykehus med lymfekreft». Det har vi lagt vekt på."
+
+
+@pytest.mark.parametrize(
+    ("source", "text", "is_quoted"),
+    [
+        (SECRET, QUOTE, True),
+        (SECRET, "EIEREN  LIGGER\npå sykehus, med", True),
+        (SECRET, "Eieren ligger på sykehus", False),
+        (SECRET, "Hei igjen", False),
+        ("Takk. Hun har kreft.", "Vi vet at hun har kreft og venter", True),
+        ("Kari Nordmann", "Send svaret til kari nordmann.", True),
+        ("32 mm", "Røret skal være 32 mm", False),
+        ("Tilknytningen", "Tilknytningen godkjennes", False),
+    ],
+)
+def test_a_quotation_is_five_words_in_a_row_or_a_short_sentence(source, text, is_quoted):
+    assert bool(quoted_in(text, phrases_of(source))) == is_quoted
+
+
+def in_decision(life, **checks):
+    proposal = {"outcome": "approved", "text": QUOTE}
+    life.do("staff", ProposeDecision(**life.on, **proposal, **checks))
+    life.do("approver", DecideCase(**life.on, **checks))
+
+
+def in_condition(life, **checks):
+    proposal = {"outcome": "approved_with_conditions", "text": "Godkjent", "conditions": [QUOTE]}
+    life.do("staff", ProposeDecision(**life.on, **proposal, **checks))
+    life.do("approver", DecideCase(**life.on, **checks))
+
+
+def in_deficiency_letter(life, **checks):
+    life.do("staff", RequestInformation(**life.on, missing=[{"text": QUOTE}], **checks))
+
+
+def in_message(life, **checks):
+    life.do("staff", SendMessage(**life.on, kind="notice", text=QUOTE, **checks))
+
+
+def in_extension(life, **checks):
+    life.do("staff", ExtendCase(**life.on, until=days(60), reason=QUOTE, **checks))
+
+
+def in_closing(life, **checks):
+    if life.case.decision is None:
+        life.approve()
+    life.do("staff", CloseCase(**life.on, reason=QUOTE, sure=True, **checks))
+
+
+PLACES = [in_decision, in_condition, in_deficiency_letter, in_message, in_extension, in_closing]
+
+
+@pytest.fixture
+def entry(life):
+    """The firm's message, in a case with another firm and an owner's link."""
+    life.join("b")
+    life.ask_owner("a")
+    life.answer_as_owner(confirms=True)
+    life.do("a", SendMessage(**life.on, kind="notice", text=SECRET))
+    life.call("staff", ReadMessages(**life.on, up_to=10))
+    return life.entries[-1].document_id
+
+
+def readers(life):
+    """Return who can read the quotation on a page, in the API or in a document, or find it."""
+    case, found = f"/cases/{life.town.case_id}", set()
+    paths = [f"/api/v1{case}{x}" for x in ("", "/messages", "/timeline", "/documents.zip")]
+    for who in ("a", "b"):
+        read = (life.town.get(who, x).content for x in (*paths, f"/saker/{life.town.case_id}"))
+        is_found = life.town.number in life.town.get(who, "/api/v1/cases?q=lymfekreft").text
+        if is_found or any("lymfekreft" in text_of(each) for each in read):
+            found.add(who)
+    is_shown = "lymfekreft" in life.town.get("c", f"/eier/{life.links()[-1]}").text
+    quoting = [x for x in life.entries if "lymfekreft" in life.town.read(x)]
+    found |= {"owner"} if is_shown else set()
+    return found | ({"public"} if any(not x.shielding for x in quoting) else set())
+
+
+@pytest.mark.parametrize("quote", PLACES)
+def test_an_earlier_quotation_is_listed_and_left_to_the_applicant_alone(life, entry, quote):
+    quote(life)
+    before = readers(life)
+    assert before >= {"a", "b", "public"}
+    listed = life.call("staff", GetDocument(document_id=entry)).named_in
+    quoting = [x.document_id for x in life.entries if "lagt vekt" in life.town.read(x)]
+    assert [each.document_id for each in listed] == quoting != []
+    life.shield(entry)
+    assert readers(life) == {"a"}
+    life.lift(entry)
+    assert readers(life) == before
+
+
+@pytest.mark.parametrize("quote", PLACES)
+@pytest.mark.parametrize(("scope", "firms"), [("party", {"a"}), ("public", {"a", "b"})])
+def test_staff_are_asked_before_they_quote(life, entry, quote, scope, firms):
+    life.shield(entry, scope)
+    with pytest.raises(RemoteRefusal) as refusal:
+        quote(life, confirmed=[])
+    asked = {each.code: each.facts for each in refusal.value.errors}
+    assert asked["quotes_shielded"]["text"] == QUOTE
+    quote(life, confirmed=[each["fingerprint"] for each in asked.values()])
+    assert readers(life) - {"owner"} == firms
+    assert "owner" not in readers(life)
+
+
+def test_an_approver_is_asked_about_a_proposal_that_was_written_before_the_shielding(life, entry):
+    life.do("staff", ProposeDecision(**life.on, outcome="approved", text=QUOTE))
+    life.shield(entry)
+    refused = life.town.refusal("approver", DecideCase(**life.on, confirmed=[]))
+    assert [*refused.values()] == ["quotes_shielded"]
+
+
+def test_an_internal_note_may_quote_without_a_question(life, entry):
+    life.shield(entry)
+    life.do("staff", SendMessage(**life.on, kind="internal_note", text=QUOTE, confirmed=[]))
+    assert readers(life) == set()
+
+
+def test_a_quotation_that_the_archivist_leaves_out_stays_open(life, entry):
+    in_decision(life)
+    terms = {"basis": "PERSONLIGE_FORHOLD", "reason": "Helse"}
+    life.do("staff", ShieldDocument(document_id=entry, **terms, letters=[]))
+    assert readers(life) >= {"a", "b", "public"}
+
+
+def test_the_quotation_follows_the_case_to_its_new_applicant(life, entry):
+    in_decision(life)
+    life.shield(entry)
+    life.transfer("b")
+    assert readers(life) == {"b"}
+
+
+def test_a_form_that_has_no_question_of_its_own_can_ask_this_one(life, entry):
+    life.shield(entry)
+    path, form = f"/saker/{life.town.case_id}/melding", {"message_text": QUOTE}
+    page = life.town.post(path, form)
+    assert "Dette gjentar skjermet tekst" in page.text
+    ticked = re.search(r'name="confirmed"\s+value="(.*?)"', page.text)[1]
+    assert life.town.post(path, form | {"confirmed": ticked}).status_code == 303

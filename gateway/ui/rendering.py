@@ -350,9 +350,7 @@ def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
     problem, typed = context.get("problem"), context.get("typed")
     if problem is None or name not in (typed or ()):
         return False
-    if problem.code != "Overtaken" and not (problem.code == "Outdated" and saved):
-        return False
-    if _was_left_alone(context, name):
+    if problem.code not in ("Overtaken", "Outdated") or _was_left_alone(context, name):
         return False
     return _as_lines(typed[name]) != _as_lines(saved)
 

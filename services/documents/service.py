@@ -40,7 +40,6 @@ from services.cases.contract.events.endings import (
 )
 from services.cases.contract.events.firm_requests import TimeRequested, TimeRequestSettled
 from services.cases.contract.events.firms_on_case import (
-    FirmChangedOnCase,
     NewApplicationNeeded,
     PartyAnswered,
     PartyCorrected,
@@ -144,7 +143,6 @@ class DocumentsService:
         DocumentationApproved,
         DocumentationReturned,
         DraftExpired,
-        FirmChangedOnCase,
         FirmReplaced,
         ItemsWaived,
         PartyAnswered,
@@ -178,6 +176,7 @@ class DocumentsService:
         RegistrationCorrected,
         WorkStarted,
     )
+    on_case_transferred = listen(cases.on_case_transferred)
     on_case_withdrawn = listen(cases.on_case_withdrawn)
     on_files_sent = listen(
         cases.on_files_sent,

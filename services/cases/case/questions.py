@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING
 
@@ -19,12 +18,10 @@ from services.cases.domain.withheld import free_text_of
 from services.cases.model import WorkOrder
 from services.cases.store import orders
 from services.chassis.messages import FieldError, Question
-from services.documents.contract.passages import quoted_in
+from services.documents.contract.passages import quotation_questions
 
 if TYPE_CHECKING:
     from services.cases.case.locked import LockedCase
-
-EXCERPT_LENGTH = 200
 
 
 def ask_before(case: LockedCase, transition: Transition, more: Iterable[Question]) -> None:
@@ -38,14 +35,9 @@ def ask_before(case: LockedCase, transition: Transition, more: Iterable[Question
 
 def ask_about_quotations(case: LockedCase, written: BaseModel | None) -> None:
     """Ask staff about each line for the applicant that repeats a shielded entry."""
-    withheld = case.row.withheld
-    if withheld is None or case.by_firm or case.registered:
-        return
-    for line in free_text_of(written):
-        if quoted_in(line, withheld.unpublished_phrases):
-            facts = {"text": textwrap.shorten(line, EXCERPT_LENGTH, placeholder=" …")}
-            error = FieldError(field="", code="quotes_shielded", facts=facts)
-            case.work.checks.ask(Question(error.code, line.strip(), error))
+    if (withheld := case.row.withheld) and not (case.by_firm or case.registered):
+        lines = free_text_of(written)
+        case.work.checks.ask(*quotation_questions(lines, withheld.unpublished_phrases))
 
 
 def list_ending_with(case: LockedCase) -> list[WorkOrder]:

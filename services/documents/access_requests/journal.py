@@ -8,6 +8,7 @@ from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.documents.access_requests import store
+from services.documents.journal.letter_shielding import shield_new
 from services.documents.journal.records import DOCUMENT_KINDS
 from services.documents.journal.store import records
 from services.documents.letters.letter import catalogue
@@ -30,9 +31,10 @@ def enter(work: Work, request: AccessRequest) -> None:
     remaining = select(CaseAccess.case_id).where(CaseAccess.case_id.in_(named))
     title = f"{catalogue().text('access.title', JOURNAL_LANGUAGE)} {request.reference}"
     for case_id in session.scalars(remaining.order_by(CaseAccess.case_id).with_for_update()).all():
-        records.add(
+        document_id = new_id()
+        is_new = records.add(
             session,
-            id=new_id(),
+            id=document_id,
             utility=request.utility,
             case_id=case_id,
             journal_type="X",
@@ -49,6 +51,7 @@ def enter(work: Work, request: AccessRequest) -> None:
             sheet=request.letter,
         )
         cases.number_sent(session, case_id)
+        shield_new(work, case_id, [document_id] if is_new else [])
     request.is_journalled = True
 
 

@@ -5,10 +5,15 @@ from __future__ import annotations
 import hashlib
 import re
 import unicodedata
+from collections.abc import Iterable
+from textwrap import shorten
+
+from services.chassis.messages import FieldError, Question
 
 _SENTENCE_END = re.compile(r"[.!?:;]\s|\n")
 _PHRASE_WORDS = 5
 _PHRASE_LETTERS = 10
+_EXCERPT = 200
 
 
 def passages_of(*texts: str) -> frozenset[str]:
@@ -35,6 +40,19 @@ def quoted_in(text: str, phrases: frozenset[str]) -> frozenset[str]:
     """Return the `phrases` that the text repeats, whatever its case and punctuation."""
     words = _words(text) if phrases else []
     return phrases & {_hash(x) for size in range(2, _PHRASE_WORDS + 1) for x in _runs(words, size)}
+
+
+def quotation_questions(lines: Iterable[str], phrases: frozenset[str]) -> list[Question]:
+    """Return a question about each line that repeats one of the `phrases`."""
+    return [
+        Question(
+            "quotes_shielded",
+            line.strip(),
+            FieldError(field="", code="quotes_shielded", facts={"text": shorten(line, _EXCERPT)}),
+        )
+        for line in lines
+        if quoted_in(line, phrases)
+    ]
 
 
 def _words(text: str) -> list[str]:

@@ -161,7 +161,7 @@ def quarantine(
     upload.document_id = row.id
     document = LockedDocument(work, row)
     document.upload(entry.shield if entry else None)
-    if not row.private_party:
+    if not (row.private_party or (entry and not entry.shield and not redacts)):
         return document
     if entry and entry.shield:
         shield_revealing(work, row, entry.shield)

@@ -26,11 +26,12 @@ _COMPOSED_BY_STAFF = ("deficiency", "decision", "statement", "acceptance")
 
 @dataclass(frozen=True)
 class GeneratedText:
-    """A letter with its `LetterContent`, or a record with its layout input."""
+    """A letter with its `LetterContent`, a record with its layout input, or a file with neither."""
 
     letter: LetterKind | None
     record: RecordKind | None
     content: dict[str, Any]
+    title: str = ""
 
     @cached_property
     def written(self) -> frozenset[str]:
@@ -62,7 +63,8 @@ class GeneratedText:
 
     def quoted(self, phrases: frozenset[str]) -> frozenset[str]:
         """Return the `phrases` that somebody has typed in this document."""
-        return frozenset().union(*(quoted_in(text, phrases) for text in self._written_texts()))
+        texts = (self.title, *self._written_texts())
+        return frozenset().union(*(quoted_in(text, phrases) for text in texts))
 
     def repeats(self, entry: GeneratedText) -> bool:
         """Return whether the portal has copied something from `entry` into this document."""
@@ -75,12 +77,17 @@ class GeneratedText:
                 return True
             if self._quotes_answer(entry):
                 return True
-        if self.letter in _COMPOSED_BY_STAFF:
+        if self.letter in _COMPOSED_BY_STAFF or self.record == "message":
             return self.is_version_of(entry)
         return not self.shown.isdisjoint(entry.written)
 
     def is_version_of(self, entry: GeneratedText) -> bool:
-        """Return whether both are one letter. A correction may differ in every line."""
+        """Return whether both are one letter, or a message and its original e-mail.
+
+        A letter's correction may differ in every line.
+        """
+        if self.record == "message":
+            return self.content == entry.content
         return self.letter in _COMPOSED_BY_STAFF and self._identity() == entry._identity()
 
     def _quotes_answer(self, entry: GeneratedText) -> bool:

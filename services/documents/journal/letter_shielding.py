@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from datetime import datetime
 from typing import Literal
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.documents.contract.events import TextWithheld
+from services.documents.contract.passages import quotation_questions
 from services.documents.contract.types import Shield
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.journal.store import repetitions
@@ -66,6 +68,29 @@ def shield_new(work: Work, case_id: str, document_ids: Collection[str]) -> None:
             )
             _shield_along(LockedDocument.lock(work, row), cause.terms, reach)
     publish_withheld(work, case_id)
+
+
+def follow_transfer(work: Work, case_id: str, at: datetime) -> None:
+    """Hide from the new applicant the quotations that were left to the former one."""
+    case = _lock_case(work, case_id)
+    case.transferred_at = max(at, case.transferred_at or at)
+    for row in repetitions.list_dependent(work.session, case_id):
+        letter = LockedDocument.lock(work, row)
+        current, cause = letter.shielding, repetitions.find_cause(work.session, row, work.now)
+        if current and current.applicant_only and cause and cause.reach > current.reach:
+            _shield(
+                letter, current.terms(), cause.reach, along=current.along, widened=current.widened
+            )
+    publish_withheld(work, case_id)
+
+
+def ask_about_quotations(work: Work, case_id: str, *texts: str) -> None:
+    """Ask staff about each line that repeats one of the case's shielded entries."""
+    case = work.session.get(CaseAccess, case_id)
+    phrases = frozenset(
+        case.withheld.get("unpublished_phrases", ()) if case and case.withheld else ()
+    )
+    work.checks.ask(*quotation_questions("\n".join(texts).splitlines(), phrases))
 
 
 def relax_letters(

@@ -12,5 +12,7 @@ def upgrade() -> None:
     """Existing shieldings are applied once more, to the documents that quote their entries."""
     op.execute("""
         ALTER TABLE shielding ADD COLUMN applicant_only boolean NOT NULL DEFAULT false;
+        ALTER TABLE case_access ADD COLUMN transferred_at timestamptz;
+        UPDATE case_access SET transferred_at = now() WHERE formers <> '[]';
         UPDATE shielding SET apply_at = 'epoch' WHERE lifted_at IS NULL AND NOT along
     """)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Index, text
@@ -69,6 +70,8 @@ class CaseAccess(Base):
     firm_orgnr: Mapped[str] = mapped_column(server_default="")
     caseworker: Mapped[str] = mapped_column(server_default="")
 
+    transferred_at: Mapped[datetime | None]
+    """When the present applicant took over the case from another."""
     withheld: Mapped[dict[str, Any] | None] = mapped_column(JSONB(none_as_null=True))
     """The fields of the case's last `TextWithheld` event."""
 

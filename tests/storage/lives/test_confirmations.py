@@ -27,8 +27,13 @@ from services.cases.contract.types.orders import WantedTime
 from services.chassis.messages import released_checks
 from services.documents.contract.operations import ShieldDocument
 from services.identity.contract.operations.staff import ChangeStaffRoles
+from services.notify.contract.operations.public_notices import (
+    PublishPublicNotice,
+    WritePublicNotice,
+)
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.other_cases import PLACE, TO, days
+from tests.storage.lives.test_water_left_off import publish, reported
 from tests.storage.lives.town import ROLES
 
 
@@ -227,12 +232,20 @@ def meter_job_repeated(life):
     yield ReportMeterWork(case_id=[*life.others.swaps][-1])
 
 
+def already_announced(life):
+    notice = WritePublicNotice(kind="acute_closure", area="Havna", incident=reported(life))
+    for _ in range(2):
+        publish(life, life.call("staff", notice))
+        draft = life.call("staff", notice)
+        yield PublishPublicNotice(notice_id=draft.notice_id, revision=draft.desk.revision)
+
+
 QUESTIONS = [
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),
     *(objections, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
     *(not_in_order, water_stays_off, who_turns_on, document_not_sent, dispensation_open),
-    *(meter_in_doubt, meter_answer, meter_job_repeated),
+    *(meter_in_doubt, meter_answer, meter_job_repeated, already_announced),
 ]
 
 

@@ -9,6 +9,7 @@ import pytest
 
 from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.decisions import ProposeDecision, TakeBackProposal
+from services.cases.contract.operations.deficiencies import PrepareLetter
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import GetCase
@@ -174,3 +175,25 @@ def test_every_form_on_a_subjects_page_has_its_version_token(life):
         forms = re.findall(rf'<form method="post"\s+action="{path}.*?</form>', page, re.DOTALL)
         assert forms, path
         assert all(f'name="version_token" value="{token}"' in each for each in forms), path
+
+
+def test_a_colleagues_draft_of_a_letter_is_added_to_the_refused_form(life):
+    form = {
+        "version_token": life.case.version_token,
+        "missing.0.text": "Mangler kart",
+        "go": "prepare",
+    }
+    life.do("staff", PrepareLetter(**life.on, missing=[{"text": "Mangler ventil"}]))
+    page = life.town.post(f"/saker/{life.town.case_id}/mangelbrev", form)
+    assert re.findall(r">(Mangler \w+)</textarea>", page.text) == ["Mangler kart", "Mangler ventil"]
+
+
+def test_a_field_that_a_colleague_has_emptied_is_marked(life):
+    notice = {"kind": "acute_closure", "area": "Storgata"}
+    draft = life.call("staff", WritePublicNotice(**notice, note={"nb": "Tank ved skolen"}))
+    life.call("staff", WritePublicNotice(**notice, notice_id=draft.notice_id))
+    form = notice | {"note.nb": "Tank ved skolen", "version_token": draft.desk.version_token}
+    assert (
+        'id="f-note-nb-now"'
+        in life.town.post(f"/driftsmeldinger/{draft.notice_id}/endre", form).text
+    )

@@ -12,7 +12,10 @@ from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
 from services.cases.contract.operations.endings import CloseCase, ExtendCase
 from services.documents.contract.operations import GetDocument, ShieldDocument
+from services.documents.contract.operations import access_requests as access
+from services.documents.contract.operations.journal import CorrectEntry, ListPublicJournal
 from services.documents.contract.passages import phrases_of, quoted_in
+from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.lives.other_cases import days
 from tests.support.markers import text_of
 
@@ -143,11 +146,63 @@ def test_a_quotation_that_the_archivist_leaves_out_stays_open(life, entry):
     assert readers(life) >= {"a", "b", "public"}
 
 
-def test_the_quotation_follows_the_case_to_its_new_applicant(life, entry):
-    in_decision(life)
+@pytest.mark.parametrize("shields_first", [True, False])
+@pytest.mark.parametrize(
+    ("quote", "firms"), [(in_decision, {"b"}), (in_message, set()), (in_extension, set())]
+)
+def test_a_new_applicant_gets_only_the_decision(life, entry, quote, firms, shields_first):
+    quote(life)
+    for step in [lambda: life.shield(entry), lambda: life.transfer("b")][
+        :: 1 if shields_first else -1
+    ]:
+        step()
+    assert readers(life) == firms
+
+
+@pytest.mark.parametrize(("author", "firms"), [("a", {"a"}), ("b", set())])
+def test_the_applicant_does_not_get_another_firms_quotation(life, entry, author, firms):
     life.shield(entry)
-    life.transfer("b")
-    assert readers(life) == {"b"}
+    life.do(author, SendMessage(**life.on, kind="notice", text=QUOTE))
+    assert readers(life) == firms
+
+
+@pytest.mark.parametrize("shielded", [0, 1])
+def test_a_message_and_its_original_e_mail_are_shielded_together(life, shielded):
+    mail = f"From: ada@a.example\nSubject: Svar\nDate: Mon, 4 Jan 2027 09:00:00 +0100\n\n{SECRET}"
+    file = life.town.upload("Opprinnelig e-post.eml", content=mail.encode())
+    life.town.portal.work(inspect_next_file)
+    life.do("a", SendMessage(**life.on, kind="notice", text=SECRET, document_ids=[file]))
+    life.shield(life.entries[-2:][shielded].document_id)
+    assert [each.shielding.scope for each in life.entries[-2:]] == ["party", "party"]
+    assert "lymfekreft" not in life.town.shown(f"/saker/{life.town.case_id}", "a")
+
+
+@pytest.mark.parametrize("shields_first", [True, False])
+def test_a_title_that_quotes_is_not_published(life, entry, shields_first):
+    title = "Eieren ligger på sykehus med lymfekreft"
+    file = life.last("file name").entry
+    correction = CorrectEntry(document_id=file, title=title, reason="Tydeligere")
+    if shields_first:
+        life.shield(entry)
+        asked = life.town.refusal("staff", correction.model_copy(update={"confirmed": []}))
+        assert [*asked.values()] == ["quotes_shielded"]
+    life.do("staff", correction)
+    life.shield(entry)
+    assert life.town.portal.call(ListPublicJournal(utility="fjordby", q="lymfekreft")).items == []
+    assert "lymfekreft" not in life.town.shown(f"/saker/{life.town.case_id}", "b")
+
+
+def test_the_answer_to_an_access_request_is_a_quotation_too(life, entry):
+    life.shield(entry)
+    details = {"subject": "Alt", "requester": "Avisa"}
+    on = {"request_id": life.call("staff", access.RegisterAccessRequest(**details)).request_id}
+    life.call("staff", access.AddRequestedDocuments(**on, document_ids=[entry]))
+    withheld = {"disclosure": "withheld", "basis": "PERSONLIGE_FORHOLD"}
+    life.call("staff", access.DecideDisclosures(**on, decisions={entry: withheld}))
+    asked = life.town.refusal("staff", access.AnswerAccessRequest(**on, note=QUOTE, confirmed=[]))
+    assert [*asked.values()] == ["quotes_shielded"]
+    life.do("staff", access.AnswerAccessRequest(**on, note=QUOTE))
+    assert (life.entries[-1].record, life.entries[-1].shielding.scope) == ("internal", "public")
 
 
 def test_a_form_that_has_no_question_of_its_own_can_ask_this_one(life, entry):

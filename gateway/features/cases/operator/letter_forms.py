@@ -8,7 +8,7 @@ from fastapi import Request
 
 from gateway.features.cases.case_forms import FORMS, MAX_ROWS, edited_rows, row_of
 from gateway.platform.session import Caller
-from gateway.ui.forms import read_form, with_idempotency_key
+from gateway.ui.forms import read_form, refused_form, with_idempotency_key
 from gateway.ui.uploads import upload_files
 from services.cases.contract.operations.deficiencies import PrepareLetter
 from services.cases.contract.types.pages import StaffCasePageContent
@@ -20,14 +20,19 @@ DEFICIENCY_FORMS = ("mangelbrev", "tillegg")
 async def letter_form_values(request: Request, content: StaffCasePageContent) -> dict[str, Any]:
     """Return the template values of the letter forms.
 
-    The rows are those of the posted form or else of the saved draft, and one for each `mangel`
-    parameter, which names an answer that the user pressed without JavaScript.
+    The rows are those of the posted form or else of the saved draft, both after a conflict, and one
+    for each `mangel` parameter, which names an answer that the user pressed without JavaScript.
     """
     case, texts = content.case, content.texts or CaseTexts()
     requested = request.query_params.getlist("mangel")
     pressed = [name for name in texts.answer_items if name in requested]
     posted = edited_rows(await read_form(request))
-    rows = posted or [row_of(item) for item in (case.prepared.missing if case.prepared else ())]
+    saved = [row_of(item) for item in (case.prepared.missing if case.prepared else ())]
+    refused, typed = refused_form(request), {row["text"] for row in posted}
+    is_outdated = refused is not None and refused.problem.code == "Outdated"
+    rows = posted + [
+        row for row in saved if not posted or (is_outdated and row["text"] not in typed)
+    ]
     rows += [row_of(texts.answer_items[name]) for name in pressed]
     return {
         "standard": texts,

@@ -91,7 +91,10 @@ async def add_document(request: Request, caller: Handler, case_id: str) -> Respo
     }
     new = validate(NewDocument, {"entry": entry, "file": files[0].filename if files else ""})
     caller = with_idempotency_key(caller, form)
-    await upload_file(request, caller, files[0], case_id=case_id, entry=new.entry)
+    confirmed = form.text("confirmed").split()
+    await upload_file(
+        request, caller, files[0], case_id=case_id, entry=new.entry, confirmed=confirmed
+    )
     return redirect(f"/saker/{case_id}#dokumenter-tittel")
 
 

@@ -24,6 +24,7 @@ field:
   year_out_of_range: Check the year. Enter it with four digits, for example 2027.
   date_in_the_past: The date must be today or later.
   ends_too_early: The end must be after the start and in the future.
+  already_announced: "The incident already has such a notice ({area}). If this is the same area, correct that one instead."
   over_a_year_ahead: That is more than a year ahead. Check the year.
   instant_passed: Choose a time in the future, or leave the field empty.
   answered_meanwhile: A colleague has already answered this item. Read their answer, and submit again if you want to replace it.

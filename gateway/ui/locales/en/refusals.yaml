@@ -130,7 +130,7 @@ wait:
     one: one minute
     other: "{count} minutes"
 refusal_detail:
-  Outdated: What you sent was not carried out. The page is now up to date. Check it, and send again if that is still right.
+  Outdated: What you sent was not carried out. The fields still have what you sent. Compare them with what is saved now, and send again if that is still right.
   AccountDeactivated: Ask an administrator where you work to unlock it, or contact the utility.
   LockedByUtility: Only the utility can change that. Contact them.
   Overtaken: Your text is still here. Compare it with the saved version, add what you want to keep, and save again.

@@ -24,6 +24,7 @@ field:
   year_out_of_range: Årstallet kan ikke stemme. Skriv det med fire siffer, for eksempel 2027.
   date_in_the_past: Datoen må være i dag eller senere.
   ends_too_early: Slutten må komme etter starten, og være fram i tid.
+  already_announced: "Hendelsen har allerede en slik melding ({area}). Gjelder dette samme område, bør du rette den i stedet."
   over_a_year_ahead: Tidspunktet er mer enn ett år fram i tid. Sjekk årstallet.
   instant_passed: Velg et tidspunkt fram i tid, eller la feltet stå tomt.
   answered_meanwhile: En kollega har svart på punktet. Les svaret, og send på nytt hvis ditt skal stå i stedet.

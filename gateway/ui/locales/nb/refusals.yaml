@@ -130,7 +130,7 @@ wait:
     one: ett minutt
     other: "{count} minutter"
 refusal_detail:
-  Outdated: Det du sendte, er ikke utført. Siden viser nå det som gjelder. Se over den, og send på nytt hvis det fortsatt er riktig.
+  Outdated: Det du sendte, er ikke utført. Feltene har fortsatt det du sendte. Sammenlign med det som er lagret nå, og send på nytt hvis det fortsatt er riktig.
   AccountDeactivated: Be en administrator der du jobber om å åpne den, eller kontakt vannverket.
   LockedByUtility: Bare vannverket kan endre det. Ta kontakt med dem.
   Overtaken: Det du skrev, står her. Se hva som er lagret nå, ta med det du vil beholde, og lagre på nytt.

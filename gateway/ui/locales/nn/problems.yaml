@@ -24,6 +24,7 @@ field:
   year_out_of_range: Årstalet kan ikkje stemme. Skriv det med fire siffer, til dømes 2027.
   date_in_the_past: Datoen må vere i dag eller seinare.
   ends_too_early: Slutten må kome etter starten, og vere fram i tid.
+  already_announced: "Hendinga har alt ei slik melding ({area}). Gjeld dette same området, bør du rette henne i staden."
   over_a_year_ahead: Tidspunktet er meir enn eitt år fram i tid. Sjekk årstalet.
   instant_passed: Vel eit tidspunkt fram i tid, eller lat feltet stå tomt.
   answered_meanwhile: Ein kollega har svara på punktet. Les svaret, og send på nytt om ditt skal stå i staden.

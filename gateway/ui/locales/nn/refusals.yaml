@@ -130,7 +130,7 @@ wait:
     one: eitt minutt
     other: "{count} minutt"
 refusal_detail:
-  Outdated: Det du sende, er ikkje utført. Sida viser no det som gjeld. Sjå over henne, og send på nytt viss det framleis er rett.
+  Outdated: Det du sende, er ikkje utført. Felta har framleis det du sende. Samanlikn med det som er lagra no, og send på nytt viss det framleis er rett.
   AccountDeactivated: Be ein administrator der du jobbar om å opne han, eller kontakt vassverket.
   LockedByUtility: Berre vassverket kan endre det. Ta kontakt med dei.
   Overtaken: Det du skreiv, står her. Sjå kva som er lagra no, ta med det du vil behalde, og lagre på nytt.

@@ -64,7 +64,7 @@ class ReplayParked(ReplayParkedRequest):
     """Retry one parked event."""
 
 
-class StartUpload(Command[UploadView]):
+class StartUpload(Command[UploadView], Confirmable):
     """Start a multipart upload to a case.
 
     The file becomes part of the case when the form, reply or message that includes it is submitted,

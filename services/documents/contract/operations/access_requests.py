@@ -12,6 +12,7 @@ from pydantic import Field
 
 from services.chassis.messages import (
     Command,
+    Confirmable,
     Edit,
     Lines,
     OneLine,
@@ -97,7 +98,7 @@ class DecideDisclosures(Edit[AccessRequestView]):
     """The ids of documents that the request does not cover after all."""
 
 
-class AnswerAccessRequest(Edit[AccessRequestView]):
+class AnswerAccessRequest(Edit[AccessRequestView], Confirmable):
     """Freeze the decisions and the answer letter. Raises AccessRequestNotReady."""
 
     access = staff(*ACCESS_HANDLERS)

@@ -6,7 +6,16 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import PUBLIC, Command, Edit, Message, OneLine, Query, staff
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Confirmable,
+    Edit,
+    Message,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.norway import Day
 from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
 from services.documents.contract.roles import SHIELDING_ROLES
@@ -17,7 +26,7 @@ _TypeCodes = Annotated[
 ]
 
 
-class CorrectEntry(Command[DocumentView]):
+class CorrectEntry(Command[DocumentView], Confirmable):
     """Correct a journal entry. Omitted fields are unchanged; old values are retained."""
 
     access = staff(*SHIELDING_ROLES)

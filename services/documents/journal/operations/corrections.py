@@ -11,7 +11,7 @@ from services.documents.contract.errors import NotAnEntry
 from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.types import CorrectedField, DocumentView
 from services.documents.journal import corrections
-from services.documents.journal.letter_shielding import shield_new
+from services.documents.journal.letter_shielding import ask_about_quotations, shield_new
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.store import posting
 
@@ -36,12 +36,13 @@ def correct_entry(request: CorrectEntry, work: Work) -> DocumentView:
     ]
     if not changed:
         raise InvalidRequest(errors=[FieldError(field="title", code="nothing_corrected")])
+    was_private = row.private_party
     if "correspondent" in changed and row.upload_id:
-        was_private = row.private_party
         posting.follow_correspondent(work.session, row)
-        if row.private_party and not was_private and document.shielding is None:
-            shield_new(work, row.case_id, [row.id])
-            document = LockedDocument.lock(work, row)
+    if document.shielding is None and ("title" in changed or row.private_party > was_private):
+        ask_about_quotations(work, row.case_id, request.title or "")
+        shield_new(work, row.case_id, [row.id])
+        document = LockedDocument.lock(work, row)
     facts = {"case_id": row.case_id, "document_id": row.id, "fields": changed}
     work.record("entry_corrected", chain=f"case:{row.case_id}", facts=facts)
     return document.view()

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, exists, func, or_, select
-from sqlalchemy.orm import Session
+from sqlalchemy import case as sql_case
+from sqlalchemy.orm import Session, aliased
 
 from services.chassis.norway.postal import postal_lines
 from services.documents.catalogue.kinds import ANY_KIND
@@ -19,6 +20,7 @@ from services.documents.model.shieldings import Reach
 from services.documents.store.access import shown_to_firms, shown_to_parties
 
 _PUBLIC: ShieldScope = "public"
+_IS_INTERNAL = Document.journal_type.in_(("N", "X")) & Document.journal_number.is_not(None)
 _DECISIONS = ("decision", "statement", "acceptance", "repair_order")
 
 
@@ -42,31 +44,42 @@ def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> dic
     is_source = ~is_other | Document.private_party if of_person else ~is_other
     sources = _generated(session, case_id, is_source)
     own, found = sources.get(entry), {}
-    for row, text in _generated(session, case_id, shown_to_firms() & is_other).items():
+    for row, text in _generated(
+        session, case_id, (shown_to_firms() | _IS_INTERNAL) & is_other
+    ).items():
         is_copy = any(map(text.repeats, sources.values()))
-        if is_copy or (is_name_secret and names_file(text.content, entry.filename)):
+        is_named = is_name_secret and names_file(text.content, entry.filename)
+        if (is_copy or is_named) and row.journal_type in ("I", "U"):
             found[row] = _reach(
                 scope, row, is_version=any(map(text.is_version_of, sources.values()))
             )
         elif own and text.quoted(own.phrases):
-            found[row] = _reach(scope, row, is_quotation=True)
+            found[row] = _reach(scope, row, is_own_quotation=_is_applicants(session, row))
     if of_person:
         theirs = _list(session, case_id, Document.private_party.is_(True), is_other)
         found |= {row: _reach(scope, row) for row in theirs}
     return found
 
 
+def _is_applicants(session: Session, row: Document) -> bool:
+    """Return whether the present applicant wrote the document, or it was written to them."""
+    case = session.get_one(CaseAccess, row.case_id)
+    if row.direction == "incoming":
+        return row.firm_id == case.firm_id
+    return case.transferred_at is None or row.created_at > case.transferred_at
+
+
 def _reach(
-    scope: ShieldScope, row: Document, *, is_quotation: bool = False, is_version: bool = False
+    scope: ShieldScope, row: Document, *, is_own_quotation: bool = False, is_version: bool = False
 ) -> Reach:
     """Return whom a revealing document is hidden from.
 
-    The applicant retains a decision about it, and what people have written to or for it.
+    The applicant retains a decision about it, and a quotation that it has written or was sent.
     """
-    if scope == "public":
+    if scope == "public" or row.direction == "internal":
         return Reach.PUBLIC
     is_decision = row.letter in _DECISIONS and not (row.private_party or is_version)
-    return Reach.OTHER_FIRMS if is_decision or is_quotation else Reach.ALL_FIRMS
+    return Reach.OTHER_FIRMS if is_decision or is_own_quotation else Reach.ALL_FIRMS
 
 
 def _identifies_person(session: Session, entry: Document) -> bool:
@@ -139,7 +152,8 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
             is_version = bool(text and any(map(text.is_version_of, others)))
             causes.append(Cause(each.terms(), _reach(scope, row, is_version=is_version), True))
         elif text and own and text.quoted(own.phrases):
-            causes.append(Cause(each.terms(), _reach(scope, row, is_quotation=True), True))
+            is_own = _is_applicants(session, row)
+            causes.append(Cause(each.terms(), _reach(scope, row, is_own_quotation=is_own), True))
         elif text and names_file(text.content, entry.filename):
             causes += [
                 Cause(each.terms(), _reach(within, row), False)
@@ -152,7 +166,7 @@ def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
 def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
     """Return the fields of `TextWithheld` for the entries that staff have shielded from firms.
 
-    They include the entries and later outcomes of a shielded person's case, and letters' versions.
+    They include the entries and later outcomes of a shielded person's case, and what repeats them.
     A passage is no secret if a letter that firms can open has it too, such as a standard text.
     """
     from_firms = Shielding.scope == "party"
@@ -164,19 +178,25 @@ def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
         & _shielded(from_firms)
     )
     entries = _generated(session, case_id, own & Document.journal_type.in_(("I", "U")))
-    letters = _generated(session, case_id, _shielded(from_firms)).values() if entries else ()
-    versions = [each for each in letters if any(map(each.is_version_of, entries.values()))]
-    passages = {passage for text in (*entries.values(), *versions) for passage in text.written}
+    is_open = shown_to_firms() & shown_to_parties()
+    phrases = _phrases(session, case_id, own, is_open)
+    hidden = _generated(session, case_id, _shielded(from_firms)) if entries or phrases else {}
+    entries |= {
+        row: text
+        for row, text in hidden.items()
+        if any(map(text.is_version_of, entries.values()))
+        or (row.record != "application" and text.quoted(frozenset(phrases)))
+    }
+    passages = {passage for text in entries.values() for passage in text.written}
     if passages:
         is_open_letter = Document.letter.is_not(None) & shown_to_firms()
         for text in _generated(session, case_id, is_open_letter).values():
             passages -= text.shown
     sources = [row.source for row in entries if row.source]
-    is_open = shown_to_firms() & shown_to_parties()
     return {
         "sources": sorted(sources),
         "passages": sorted(passages),
-        "phrases": _phrases(session, case_id, own, is_open),
+        "phrases": phrases,
         "unpublished_phrases": _phrases(
             session, case_id, _shielded(~Shielding.along), _shown("public")
         ),
@@ -207,19 +227,44 @@ def _shown(scope: ShieldScope) -> ColumnElement[bool]:
 def _generated(
     session: Session, case_id: str, which: ColumnElement[bool]
 ) -> dict[Document, GeneratedText]:
-    """Return the case's matching letters and records, oldest first."""
+    """Return the case's matching documents with the text that the portal knows, oldest first."""
     content = func.coalesce(LetterJob.content, RecordSheet.sheet)
     its_job = (LetterJob.case_id == case_id) & (LetterJob.document_id == Document.id)
     query = (
-        select(Document, content)
+        select(Document, content, _mailed_message())
         .outerjoin(LetterJob, its_job)
         .outerjoin(RecordSheet, RecordSheet.document_id == Document.id)
-        .where(Document.case_id == case_id, content.is_not(None), which)
+        .where(Document.case_id == case_id, which)
         .order_by(Document.created_at, Document.id)
     )
     return {
-        row: GeneratedText(row.letter, row.record, each) for row, each in session.execute(query)
+        row: GeneratedText(None, "message", mailed, row.title)
+        if mailed
+        else GeneratedText(row.letter, row.record, each, row.title)
+        if each
+        else GeneratedText(None, None, {}, row.title)
+        for row, each, mailed in session.execute(query)
     }
+
+
+def _mailed_message() -> ColumnElement[Any]:
+    """Select, for an e-mail file, the message that it was entered in the journal with."""
+    record, sheet = aliased(Document), aliased(RecordSheet)
+    return (
+        select(sql_case((record.record == "message", sheet.sheet)))
+        .select_from(record)
+        .outerjoin(sheet, sheet.document_id == record.id)
+        .where(
+            Document.filename.ilike("%.eml"),
+            record.case_id == Document.case_id,
+            record.upload_id.is_(None),
+            record.journal_number < Document.journal_number,
+        )
+        .order_by(record.journal_number.desc())
+        .limit(1)
+        .correlate(Document)
+        .scalar_subquery()
+    )
 
 
 def _names(session: Session, case_id: str, *which: ColumnElement[bool]) -> set[str]:

@@ -6,13 +6,14 @@ from collections.abc import Sequence
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.events.drafts import FilesRemoved
+from services.cases.contract.events.firms_on_case import FirmChangedOnCase
 from services.cases.contract.events.journal import JournalRestated
 from services.cases.contract.events.legacy_cases import LegacyCasesBrought
 from services.cases.contract.events.life import CaseReceived, CaseWithdrawn
 from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
-from services.documents.journal.letter_shielding import shield_new
+from services.documents.journal.letter_shielding import follow_transfer, shield_new
 from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.case_letters import letter_of, receipt_of
@@ -25,6 +26,11 @@ def follow_case(event: CaseEvent, work: Work) -> None:
     """Update the case's read model, and enter the event's record in the journal."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
     _enter(work, case, event, _records(event), _submit(work, event, []))
+
+
+def on_case_transferred(event: FirmChangedOnCase, work: Work) -> None:
+    follow_case(event, work)
+    follow_transfer(work, event.case_id, work.cause.at if work.cause else work.now)
 
 
 def on_case_withdrawn(event: CaseWithdrawn, work: Work) -> None:

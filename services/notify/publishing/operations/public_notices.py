@@ -14,6 +14,7 @@ from services.chassis.messages import (
     FieldError,
     InvalidRequest,
     Nothing,
+    Question,
     version_token,
 )
 from services.notify.contract.errors import (
@@ -158,9 +159,19 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
         if before is None and order.phase not in SCHEDULED:
             raise ShutOffNotConfirmed
         order.to_firms = request.to_firms
+    if draft.incident and before is None:
+        _ask_about_duplicates(work, draft, draft.incident)
     draft.released_by = work.actor.name
     release(work, draft, before, to_firms=request.to_firms)
     return _view(draft, True, work.actor)
+
+
+def _ask_about_duplicates(work: Work, draft: PublicNotice, reference: str) -> None:
+    """Ask before an incident gets a second notice of a kind that is already in effect."""
+    for other, holds in store.about_incidents(work.session, [reference], work.now):
+        error = FieldError(field="", code="already_announced", facts={"area": other.area})
+        is_same = holds and other.kind == draft.kind
+        work.checks.ask(Question("already_announced", is_same and other.notice_id, error))
 
 
 def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:

@@ -86,4 +86,4 @@ refusal:
   NothingToFollowUp: The document is not waiting to be followed up.
 field:
   sent_to_firm: The firm has received the document, and can no longer open it if you hide it. Tick the box to hide it anyway.
-  quotes_shielded: "This repeats restricted text: “{text}”. The applicant will be able to read it. It is hidden from others who cannot read the original."
+  quotes_shielded: "This repeats restricted text: “{text}”. The recipient will be able to read it. For others, it is restricted like the original."

@@ -86,4 +86,4 @@ refusal:
   NothingToFollowUp: Dokumentet venter ikke på oppfølging.
 field:
   sent_to_firm: Foretaket har fått dokumentet, og kan ikke åpne det lenger hvis du skjermer det. Kryss av for å skjerme det likevel.
-  quotes_shielded: "Dette gjentar skjermet tekst: «{text}». Søkeren får lese det, men det skjermes for dem som ellers ikke får lese originalen."
+  quotes_shielded: "Dette gjentar skjermet tekst: «{text}». Mottakeren får lese det. For andre blir det skjermet slik originalen er."

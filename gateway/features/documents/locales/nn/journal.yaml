@@ -86,4 +86,4 @@ refusal:
   NothingToFollowUp: Dokumentet ventar ikkje på oppfølging.
 field:
   sent_to_firm: Føretaket har fått dokumentet, og kan ikkje opne det lenger om du skjermar det. Kryss av for å skjerme det likevel.
-  quotes_shielded: "Dette gjentek skjerma tekst: «{text}». Søkjaren får lese det, men det blir skjerma for dei som elles ikkje får lese originalen."
+  quotes_shielded: "Dette gjentek skjerma tekst: «{text}». Mottakaren får lese det. For andre blir det skjerma slik originalen er."

@@ -346,13 +346,16 @@ def _was_left_alone(context: Context, name: str) -> bool:
 
 @pass_context
 def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
-    """Return whether, after an edit conflict, the user's input differs from the `saved` value."""
+    """Return whether, after an edit conflict, the user's input differs from the `saved` value.
+
+    A browser omits a group of checkboxes, whose value is a list, if none is ticked.
+    """
     problem, typed = context.get("problem"), context.get("typed")
-    if problem is None or name not in (typed or ()):
+    if problem is None or typed is None or not (name in typed or isinstance(saved, list)):
         return False
     if problem.code not in ("Overtaken", "Outdated") or _was_left_alone(context, name):
         return False
-    return _as_lines(typed[name]) != _as_lines(saved)
+    return _as_lines(typed.get(name)) != _as_lines(saved)
 
 
 @pass_context

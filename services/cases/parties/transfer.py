@@ -18,12 +18,13 @@ from services.cases.domain.withheld import Withheld
 from services.cases.store import (
     case_types,
     identity,
+    letters,
     orders,
     parties,
     previous_firms,
     utility_rules,
 )
-from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.messages import Actor, FieldError, InvalidRequest, Question
 
 
 def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Confirmation]) -> None:
@@ -37,6 +38,7 @@ def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Conf
         _ask_for_new_application(case, firm, reason)
     else:
         _ensure_confirmed(confirmations)
+        case.work.checks.ask(Question("items_withheld", _list_withheld_items(case)))
         recorded = [each.model_dump() for each in confirmations]
         _hand_over(case, firm, {"reason": reason, "confirmations": recorded})
 
@@ -63,6 +65,15 @@ def _ensure_confirmed(confirmations: list[Confirmation]) -> None:
     missing = [side for side in ("former", "new") if side not in sides]
     if missing:
         raise ConfirmationMissing(missing=missing)
+
+
+def _list_withheld_items(case: LockedCase) -> list[int]:
+    """Return the numbers of the open deficiency items that a new applicant could not read."""
+    session, withheld = case.work.session, case.row.withheld
+    if not withheld or not (letter := letters.find_open(session, case.row.id)):
+        return []
+    items = letters.list_items(session, letter)
+    return [x.number for x in items if x.state == "open" and withheld.hides_text(x.text)]
 
 
 def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:

@@ -11,6 +11,22 @@ from textwrap import shorten
 from services.chassis.messages import FieldError, Question
 
 _SENTENCE_END = re.compile(r"[.!?:;]\s|\n")
+_SIGNATURE = re.compile(
+    r"(?:^|(?<=[.!?] ))(?:(?:med|vennlig|venleg|beste|best|kind) )*"
+    r"(?:mvh|hilsen|helsing|regards)\b[,.]?\s*[^.\n]{0,60}",
+    re.IGNORECASE | re.MULTILINE,
+)
+_COURTESIES = frozenset(
+    re.findall(
+        r"\w+",
+        "hei god dag morgen morgon kveld helg ha en ein fin flott videre vidare tusen mange takk "
+        "på forhånd førehand for hjelpen hjelpa svar svaret raskt ta gjerne bare berre kontakt ved "
+        "spørsmål om hvis dersom det er noe noko uklart du dere de har si sei ifra frå ring meg "
+        "oss med se sjå vedlegg vedlagt sendt fra min iphone thanks thank you in advance please "
+        "contact us if have any questions",
+    )
+)
+"""A phrase of these words alone is in unrelated messages too."""
 _PHRASE_WORDS = 5
 _PHRASE_LETTERS = 10
 _EXCERPT = 200
@@ -26,13 +42,15 @@ def phrases_of(*texts: str) -> frozenset[str]:
     """Return hashes by which a quotation is recognised: of every five words, and short sentences.
 
     A sentence of one word or under ten letters, such as «32 mm», is too common to be a quotation.
+    So are courtesies and the writer's signature.
     """
-    sentences = [_words(each) for text in texts for each in _SENTENCE_END.split(text)]
+    text = _SIGNATURE.sub("", "\n".join(texts))
+    sentences = [_words(each) for each in _SENTENCE_END.split(text)]
     return frozenset(
         _hash(run)
         for words in sentences
         for run in _runs(words, min(len(words), _PHRASE_WORDS))
-        if len(run) > 1 and len("".join(run)) >= _PHRASE_LETTERS
+        if len(run) > 1 and len("".join(run)) >= _PHRASE_LETTERS and not _COURTESIES.issuperset(run)
     )
 
 

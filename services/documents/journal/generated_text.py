@@ -10,6 +10,7 @@ from typing import Any
 
 from services.documents.contract.passages import passages_of, phrases_of, quoted_in
 from services.documents.contract.types import LetterKind, RecordKind
+from services.documents.journal.rules import names_file
 
 _WRITTEN_FIELDS = {
     "decision": ("text", "corrected"),
@@ -63,8 +64,15 @@ class GeneratedText:
 
     def quoted(self, phrases: frozenset[str]) -> frozenset[str]:
         """Return the `phrases` that somebody has typed in this document."""
-        texts = (self.title, *self._written_texts())
+        asked = (x for x, _ in self._blocks("rows")) if self.record == "internal" else ()
+        texts = (self.title, *asked, *self._written_texts())
         return frozenset().union(*(quoted_in(text, phrases) for text in texts))
+
+    def passages_naming(self, filename: str) -> frozenset[str]:
+        """Return the written passages that mention the file."""
+        return self.written & passages_of(
+            *(x for x in self._written_texts() if names_file(x, filename))
+        )
 
     def repeats(self, entry: GeneratedText) -> bool:
         """Return whether the portal has copied something from `entry` into this document."""

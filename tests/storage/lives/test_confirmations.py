@@ -22,6 +22,7 @@ from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.dialogue import SendMessage, SettleQuestion
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ExtendCase
 from services.cases.contract.operations.meters import ReportMeterWork
+from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.staff_cases import IssueRepairOrder, RegisterCase
 from services.cases.contract.types.orders import WantedTime
 from services.chassis.messages import released_checks
@@ -34,7 +35,7 @@ from services.notify.contract.operations.public_notices import (
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.other_cases import PLACE, TO, days
 from tests.storage.lives.test_water_left_off import publish, reported
-from tests.storage.lives.town import ROLES
+from tests.storage.lives.town import ORGNRS, ROLES
 
 
 def shut_off(life, day=DAYS[0]):
@@ -240,12 +241,22 @@ def already_announced(life):
         yield PublishPublicNotice(notice_id=draft.notice_id, revision=draft.desk.revision)
 
 
+def items_withheld(life):
+    text = "Eieren ligger på sykehus til våren"
+    life.do("a", SendMessage(**life.on, kind="notice", text=text))
+    entry = life.entries[-1].document_id
+    life.do("staff", RequestInformation(**life.on, missing=[{"text": text}]))
+    life.shield(entry)
+    sides = [{"side": side, "by": "Leder", "how": "phone"} for side in ("former", "new")]
+    yield TransferCase(**life.on, orgnr=ORGNRS["b"], reason="Konkurs", confirmations=sides)
+
+
 QUESTIONS = [
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),
     *(objections, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
     *(not_in_order, water_stays_off, who_turns_on, document_not_sent, dispensation_open),
-    *(meter_in_doubt, meter_answer, meter_job_repeated, already_announced),
+    *(meter_in_doubt, meter_answer, meter_job_repeated, already_announced, items_withheld),
 ]
 
 

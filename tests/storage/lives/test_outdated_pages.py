@@ -197,3 +197,15 @@ def test_a_field_that_a_colleague_has_emptied_is_marked(life):
         'id="f-note-nb-now"'
         in life.town.post(f"/driftsmeldinger/{draft.notice_id}/endre", form).text
     )
+
+
+def test_a_hazard_and_a_position_that_a_colleague_has_added_are_shown(life):
+    report = {"place": {"address": "Storgata 1"}, "description": "Vann i gata", "severity": 2}
+    reference, path = life.call("staff", WriteDownReport(**report)).reference, "/ny-hendelse"
+    form = {"place.address": "Storgata 1", "place.position": "", "description": "Mye vann"}
+    form |= {"severity": "2", "reference": reference, "version_token": f"{reference}.1"}
+    form |= {"water_off": "no", "reporter.role": "other", "reporter.name": "", "reporter.phone": ""}
+    added = {"hazards": "electricity", "place.position": "59.9, 10.7"}
+    assert life.town.post(path, form | added).status_code == 303
+    page = life.town.post(path, form).text
+    assert re.findall(r"Nå er dette lagret: (.{4})", page) == ["59.9", "Strø"]

@@ -11,6 +11,7 @@ from services.cases.contract.operations.decisions import DecideCase, ProposeDeci
 from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
 from services.cases.contract.operations.endings import CloseCase, ExtendCase
+from services.cases.contract.operations.opinions import AnswerOpinion, RequestOpinion
 from services.documents.contract.operations import GetDocument, ShieldDocument
 from services.documents.contract.operations import access_requests as access
 from services.documents.contract.operations.journal import CorrectEntry, ListPublicJournal
@@ -34,6 +35,15 @@ QUOTE = "Dere opplyser at «eieren ligger på sykehus med lymfekreft». Det har 
         ("Kari Nordmann", "Send svaret til kari nordmann.", True),
         ("32 mm", "Røret skal være 32 mm", False),
         ("Tilknytningen", "Tilknytningen godkjennes", False),
+        (
+            "Ta kontakt ved spørsmål. På forhånd takk!",
+            "Ta kontakt ved spørsmål, på forhånd takk",
+            False,
+        ),
+        ("Med vennlig hilsen\nAda Admin", "Med vennlig hilsen Ada Admin", False),
+        ("Takk. Mvh Ada Admin", "Mvh Ada Admin", False),
+        ("Hilsen Ada\nHun har kreft", "Hun har kreft", True),
+        ("Ta kontakt med psykiateren", "Ta kontakt med psykiateren", True),
     ],
 )
 def test_a_quotation_is_five_words_in_a_row_or_a_short_sentence(source, text, is_quoted):
@@ -137,6 +147,33 @@ def test_an_internal_note_may_quote_without_a_question(life, entry):
     life.shield(entry)
     life.do("staff", SendMessage(**life.on, kind="internal_note", text=QUOTE, confirmed=[]))
     assert readers(life) == set()
+
+
+@pytest.mark.parametrize("shields_first", [True, False])
+def test_a_request_for_an_opinion_that_quotes_is_not_published(life, entry, shields_first):
+    if shields_first:
+        life.shield(entry)
+    unit = {"unit_id": life.town.unit_id, "due_on": days(5)}
+    asked = life.do("staff", RequestOpinion(**life.on, **unit, question=QUOTE))
+    life.do("approver", AnswerOpinion(**life.on, opinion_id=asked.opinion_id, answer="Greit"))
+    life.shield(entry)
+    assert readers(life) == set()
+
+
+@pytest.mark.parametrize("place", ["message", "deficiency"])
+def test_a_text_that_is_shielded_with_the_file_that_it_names_is_hidden_on_pages(life, place):
+    life.join("b")
+    file = life.town.upload("Attest Liv.pdf")
+    life.town.portal.work(inspect_next_file)
+    life.do("a", SendMessage(**life.on, kind="notice", text="Se fil", document_ids=[file]))
+    text, other = "Attest Liv.pdf viser lymfekreft", "Kartet mangler målestokk"
+    if place == "message":
+        life.do("staff", SendMessage(**life.on, kind="notice", text=text))
+    life.do("staff", RequestInformation(**life.on, missing=[{"text": text}, {"text": other}]))
+    assert "viser lymfekreft" in life.town.shown(f"/saker/{life.town.case_id}", "b")
+    life.shield(file)
+    assert "viser lymfekreft" not in life.town.shown(f"/saker/{life.town.case_id}", "b")
+    assert other in life.town.shown(f"/saker/{life.town.case_id}", "a")
 
 
 def test_a_quotation_that_the_archivist_leaves_out_stays_open(life, entry):

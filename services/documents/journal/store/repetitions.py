@@ -180,14 +180,17 @@ def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
     entries = _generated(session, case_id, own & Document.journal_type.in_(("I", "U")))
     is_open = shown_to_firms() & shown_to_parties()
     phrases = _phrases(session, case_id, own, is_open)
-    hidden = _generated(session, case_id, _shielded(from_firms)) if entries or phrases else {}
+    hidden = _generated(session, case_id, _shielded(from_firms))
     entries |= {
         row: text
         for row, text in hidden.items()
-        if any(map(text.is_version_of, entries.values()))
+        if row.record == "message"
+        or any(map(text.is_version_of, entries.values()))
         or (row.record != "application" and text.quoted(frozenset(phrases)))
     }
     passages = {passage for text in entries.values() for passage in text.written}
+    for name in _names(session, case_id, own):
+        passages.update(*(text.passages_naming(name) for text in hidden.values()))
     if passages:
         is_open_letter = Document.letter.is_not(None) & shown_to_firms()
         for text in _generated(session, case_id, is_open_letter).values():

@@ -72,6 +72,7 @@ field:
   nobody_decides: You are the only approver, and you cannot approve your own proposal. Ask a colleague to propose the decision.
   approvers_away: All approvers are away. They will still be notified. If it is urgent, an administrator can make a colleague an approver.
   question_open: The firm is waiting for an answer to a question.
+  items_withheld: The new firm must answer items in the deficiency letter that are shielded from it. Withdraw the letter, and send a new one without the shielded text.
   date_not_later: Choose a later date.
   short_notice: This gives the applicant less than three working days. Change the date, or tick the box to confirm it.
   far_ahead: The date is more than 12 weeks ahead. Change it, or tick the box to confirm it.

@@ -72,6 +72,7 @@ field:
   nobody_decides: Ingen andre enn du kan fatte vedtak, og ingen avgjør sitt eget forslag. La en kollega foreslå.
   approvers_away: 'Alle som kan fatte vedtaket, er borte nå. De får beskjed likevel. Haster det, kan en administrator gjøre en kollega til godkjenner.'
   question_open: Foretaket venter på svar på et spørsmål.
+  items_withheld: Det nye foretaket må svare på punkter i mangelbrevet som er skjermet for det. Trekk tilbake brevet, og send et nytt uten den skjermede teksten.
   date_not_later: Velg en senere dato.
   short_notice: Søkeren får mindre enn tre virkedager på seg. Rett datoen, eller kryss av for at den er riktig.
   far_ahead: Datoen er mer enn tolv uker fram i tid. Rett den, eller kryss av for at den er riktig.

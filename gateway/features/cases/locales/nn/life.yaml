@@ -72,6 +72,7 @@ field:
   nobody_decides: Ingen andre enn du kan fatte vedtak, og ingen avgjer sitt eige forslag. La ein kollega foreslå.
   approvers_away: 'Alle som kan gjere vedtaket, er borte no. Dei får beskjed likevel. Hastar det, kan ein administrator gjere ein kollega til godkjennar.'
   question_open: Føretaket ventar på svar på eit spørsmål.
+  items_withheld: Det nye føretaket må svare på punkt i mangelbrevet som er skjerma for det. Trekk tilbake brevet, og send eit nytt utan den skjerma teksten.
   date_not_later: Vel ein seinare dato.
   short_notice: Søkjaren får mindre enn tre yrkedagar på seg. Rett datoen, eller kryss av for at han er rett.
   far_ahead: Datoen er meir enn tolv veker fram i tid. Rett han, eller kryss av for at han er rett.

@@ -6,16 +6,13 @@ import hashlib
 import re
 import unicodedata
 from collections.abc import Iterable
+from itertools import pairwise
 from textwrap import shorten
 
 from services.chassis.messages import FieldError, Question
 
 _SENTENCE_END = re.compile(r"[.!?:;]\s|\n")
-_SIGNATURE = re.compile(
-    r"(?:^|(?<=[.!?] ))(?:(?:med|vennlig|venleg|beste|best|kind) )*"
-    r"(?:mvh|hilsen|helsing|regards)\b[,.]?\s*[^.\n]{0,60}",
-    re.IGNORECASE | re.MULTILINE,
-)
+_SIGN_OFF = re.compile(r"(med )?((vennlig|venleg|beste|best|kind) )?(mvh|hilsen|helsing|regards)\b")
 _COURTESIES = frozenset(
     re.findall(
         r"\w+",
@@ -44,8 +41,12 @@ def phrases_of(*texts: str) -> frozenset[str]:
     A sentence of one word or under ten letters, such as «32 mm», is too common to be a quotation.
     So are courtesies and the writer's signature.
     """
-    text = _SIGNATURE.sub("", "\n".join(texts))
-    sentences = [_words(each) for each in _SENTENCE_END.split(text)]
+    parts = (_words(each) for text in texts for each in _SENTENCE_END.split(text))
+    sentences = [
+        words
+        for before, words in pairwise([[], *parts])
+        if not (_SIGN_OFF.match(" ".join(words)) or _SIGN_OFF.fullmatch(" ".join(before)))
+    ]
     return frozenset(
         _hash(run)
         for words in sentences

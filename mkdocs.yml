@@ -63,6 +63,7 @@ nav:
       - Staff case page: behaviour/case-page.md
       - Objections: behaviour/objections.md
       - Conflicts and questions: behaviour/conflicts.md
+      - Outages and advisories: behaviour/outages.md
       - Standard texts: behaviour/standard-texts.md
       - Messages: behaviour/messages.md
       - Paper cases: paper-cases.md

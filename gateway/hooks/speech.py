@@ -211,6 +211,11 @@ def spoken_location(place: Place) -> str:
     return _translate("voice.point", lat=place.lat, lon=place.lon)
 
 
+def is_stop(text: str) -> bool:
+    """Return whether an SMS asks for no more alerts."""
+    return text.strip(" .!\r\n\t").upper() in ("STOPP", "STOP")
+
+
 def is_acknowledgement(text: str) -> bool:
     """Return whether an SMS is the reply `1`, which acknowledges the sender's alarm."""
     return text.strip(" .!\r\n\t") == TAKE

@@ -17,13 +17,17 @@ from gateway.hooks.speech import (
     AlarmCall,
     Prompt,
     is_acknowledgement,
+    is_stop,
 )
 from gateway.platform.rpc import CallFailed
 from gateway.platform.state import gateway_of
 from gateway.platform.texts import texts
 from services.chassis import clock
+from services.chassis.messages import Command
+from services.notify.contract.operations.subscriptions import EndSubscriptionsByText
 from services.notify.contract.operations.taking import AcknowledgeByText
 from services.notify.contract.telephony import TWILIO_VOICE
+from services.notify.contract.types.incidents import TextAnswer
 
 router = APIRouter(prefix="/hooks/twilio", include_in_schema=False)
 Reference = Annotated[str, Query(max_length=20)]
@@ -47,15 +51,19 @@ async def status(
 
 @router.post("/sms")
 async def incoming_sms(http: Request, params: Signed) -> Response:
-    """Acknowledge an alarm when on-call staff reply `1` by SMS. Unknown senders get no reply."""
-    is_one = is_acknowledgement(params.get("Body", ""))
-    request = AcknowledgeByText(phone=params.get("From", ""), at=clock.now(), is_one=is_one)
+    """Acknowledge an alarm on `1`, or unsubscribe on `STOPP`. Unknown senders get no reply."""
+    phone, text = params.get("From", ""), params.get("Body", "")
+    is_one = is_acknowledgement(text)
+    taking = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one)
+    request: Command[TextAnswer] = EndSubscriptionsByText(phone=phone) if is_stop(text) else taking
     try:
         answer = await gateway_of(http).services.call(
             request, key=params.get("MessageSid", ""), trace=http.scope["trace"]
         )
         content = answer.said
     except CallFailed:
+        if request is not taking:
+            raise
         content = texts().text("voice.text_not_recorded", "nb") if is_one else ""
     response = MessagingResponse()
     if content:

@@ -19,11 +19,13 @@ from gateway.hooks.speech import (
     AlarmCall,
     Prompt,
     is_acknowledgement,
+    is_stop,
 )
 from gateway.hooks.vonage_signature import Signed
 from gateway.platform.state import gateway_of
 from services.chassis import clock
 from services.notify.contract.call_addresses import call_address
+from services.notify.contract.operations.subscriptions import EndSubscriptionsByText
 from services.notify.contract.operations.taking import AcknowledgeByText
 from services.notify.contract.telephony import talk_actions
 
@@ -53,17 +55,19 @@ async def status(http: Request, payload: Signed) -> Response:
 
 @router.post("/sms")
 async def incoming_sms(http: Request, payload: Signed) -> Response:
-    """Acknowledge an alarm when on-call staff reply `1` by SMS.
+    """Acknowledge an alarm on the SMS `1`, or unsubscribe its sender on `STOPP`.
 
     Notify sends the confirmation, since a Vonage webhook cannot return one. If notify is down,
     Vonage retries.
     """
-    if _age(payload) > STALE_REPLY:
-        return Response(status_code=200)
-    phone, is_one = _e164(payload.get("from")), is_acknowledgement(str(payload.get("text", "")))
-    request = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one, answer=True)
-    key = str(payload.get("message_uuid", ""))
-    await gateway_of(http).services.call(request, key=key, trace=http.scope["trace"])
+    phone, text = _e164(payload.get("from")), str(payload.get("text", ""))
+    call, key = gateway_of(http).services.call, str(payload.get("message_uuid", ""))
+    if is_stop(text):
+        await call(EndSubscriptionsByText(phone=phone), key=key, trace=http.scope["trace"])
+    elif _age(payload) <= STALE_REPLY:
+        is_one = is_acknowledgement(text)
+        request = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one, answer=True)
+        await call(request, key=key, trace=http.scope["trace"])
     return Response(status_code=200)
 
 

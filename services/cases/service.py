@@ -103,6 +103,7 @@ class CasesService:
     unit_of_work = UnitOfWork()
 
     publish_catalogue = at_start(startup.publish_catalogue)
+    publish_deciding_alone = at_start(startup.publish_deciding_alone)
 
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
@@ -138,6 +139,7 @@ class CasesService:
     on_disposal_ordered = listen(disposal.on_disposal_ordered)
     on_practice_erased = listen(identity.on_practice_erased)
     on_incident_water_changed = listen(incident_water.on_incident_water_changed)
+    on_outage_fact_recorded = listen(incident_water.on_outage_fact_recorded)
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)
 

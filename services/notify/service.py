@@ -20,6 +20,7 @@ from services.notify.delivery import account_alarms, lanes, paging
 from services.notify.delivery import sweeps as delivery_sweeps
 from services.notify.delivery.inbound import mailbox
 from services.notify.delivery.messages.catalogue import messages
+from services.notify.incidents import following
 from services.notify.incidents import sweeps as incidents_sweeps
 from services.notify.incidents.paging import IncidentPaging
 from services.notify.news import sweeps as news_sweeps
@@ -36,9 +37,12 @@ from services.notify.notifications.reactions import (
     people,
 )
 from services.notify.on_call import sweeps as on_call_sweeps
+from services.notify.outages import recording
 from services.notify.privacy.personal_data import RECORDS
 from services.notify.problem_reports import sweeps as problem_reports_sweeps
+from services.notify.public_notices import approval
 from services.notify.public_notices import sweeps as public_notices_sweeps
+from services.notify.publishing import shut_offs
 from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.webhooks import reactions as webhooks_reactions
 from services.notify.webhooks import sweeps as webhooks_sweeps
@@ -46,6 +50,7 @@ from services.notify.webhooks import workers as webhooks_workers
 
 messages()  # an invalid message template prevents startup
 paging.register(IncidentPaging())
+recording.FOLLOWERS[:] = following.follow_outage, shut_offs.follow_outage
 
 
 @expose_features(
@@ -104,6 +109,7 @@ class NotifyService:
     on_firm_professions_decided = listen(firms.on_firm_professions_decided)
 
     on_case_event = listen(cases.on_case_event, *cases.EVENTS)
+    on_deciding_alone_changed = listen(approval.on_deciding_alone_changed)
     on_case_disposed = listen(cases.on_case_disposed)
     on_mail_answer_settled = listen(cases.on_mail_answer_settled)
     on_documentation_owed = listen(cases.on_documentation_owed)
@@ -129,6 +135,7 @@ class NotifyService:
     read_inbox = pump(mailbox.read_inbox, every=mailbox.poll_seconds(), at_once=1)
 
     probe_accounts = at_start(account_alarms.probe_accounts)
+    publish_open_outages = at_start(following.publish_open_outages)
     report_account_faults = sweep(account_alarms.report_account_faults, every=15)
 
     escalate_incidents = sweep(incidents_sweeps.escalate_incidents, every=2)

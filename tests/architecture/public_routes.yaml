@@ -95,6 +95,7 @@
     - POST /api/v1/news-subscriptions
     - GET /driftsmeldinger
     - GET /driftsmeldinger/{notice_id}
+    - GET /gjelder-na
     - GET /fagdager
     - GET /fagdager/{slug}
     - GET /kontakt

@@ -29,7 +29,6 @@ docs/behaviour/emergencies.md:
   and otherwise 60 minutes: services.notify.on_call.rules.escalation:ESCALATE_AFTER[4]
   Planned work lasts 30 days: services.cases.sites.rules:USUAL_DURATION
   overrun by 14 days: services.cases.sites.rules:OVERRUN
-  30 days from the shut-off: services.cases.store.orders:SHUT_OFF_WARNING_PERIOD
   delivered in the last two years: services.cases.sites.rules:SURVEY_AGE
   shifts in the next two days: services.notify.on_call.roster_changes:SOON
   the leader after ten minutes: services.notify.incidents.drills:ESCALATE_AFTER

@@ -21,7 +21,7 @@ NOT_TEXT = {
         \w+_ids? | utility | slug | reference | cursor | seen | zone | type | kind | item | target
         | page | into | only | instead_of | assignee | default_caseworker | crew | people | source
         | incident | follows | copy_of | redacts | answers | letters | basis | professions | part
-        | edition | shipped | upload | tag | chain | key | event | status | error | known_as
+        | also | edition | shipped | upload | tag | chain | key | event | status | error | known_as
     """,
     "secrets, which must never be altered": """
         password | current | secret | token | code | attempt | proof | ticket | credential | state
@@ -77,6 +77,7 @@ EXEMPT = {
     "MendLegacyRow.number": "must equal a stored cell",
     "AcknowledgeIncident.phone": "from the telephone provider",
     "AcknowledgeByText.phone": "from the telephone provider",
+    "EndSubscriptionsByText.phone": "from the telephone provider",
     "HearIncident.phone": "from the telephone provider",
     "PassOnIncident.phone": "from the telephone provider",
 }

@@ -138,7 +138,7 @@ from services.notify.contract.types.incidents import (
 from services.notify.contract.types.issues import IssueState, WhichIssues
 from services.notify.contract.types.on_call import DutyLine
 from services.notify.contract.types.property_incidents import IncidentMatch
-from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.contract.types.public_notices import OutageKind, PublicNoticeKind
 from services.notify.contract.types.roster import FlawView
 from services.notify.contract.types.seminars import SeminarState
 from services.notify.contract.types.webhooks import (
@@ -225,6 +225,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "meters.line.": frozenset({"swap", "fitting", "removal", "reversal"}),
     "meters.work.": frozenset(get_args(MeterWorkField)),
     "meters.outcome.": frozenset(get_args(MeterOutcome)),
+    "incidents.outage.": frozenset(get_args(OutageKind)),
     "owner.state.": frozenset(get_args(OwnerState)),
     "register_case.channels.": frozenset(get_args(StaffChannel)),
     "from_applicant.action.": frozenset(REQUESTS),

@@ -15,13 +15,13 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
 
-def report(testbed: Description, address: str, text: str) -> str:
+def report(testbed: Description, address: str, text: str, **place: object) -> str:
     """Report an emergency from the IP address and return its reference."""
     with Visitor(testbed, address=address) as visitor:
         taken = visitor.post(
             "/emergencies",
             {
-                "place": {"address": "Eksempelveien 3"},
+                "place": {"address": "Eksempelveien 3", **place},
                 "description": text,
                 "severity": 2,
                 "reporter": {"name": "Ola Forbi", "phone": "+4790000055"},
@@ -84,3 +84,42 @@ def test_report_taken_by_phone_is_recorded_without_paging_anyone(
     expect(page.locator("#hendelse")).to_contain_text("Fare: strøm")
     look(page, f"telefonmelding-lagret-{size}")
     assert where not in str(phones.messages(ON_CALL))
+
+
+def test_five_reports_become_one_incident_with_residents_warned_in_twelve_taps(new_client, testbed):
+    words = f"Lekkasje {seeded.word(12)}"
+    first, *_ = (
+        report(testbed, f"127.0.45.{n + 1}", f"{words} {n}", lat=60.31 + n / 5000, lon=5.21)
+        for n in range(5)
+    )
+    duty = new_client("operator", viewport=SIZES[0])
+    duty.log_in(*STAFF["duty"], at="/hendelser")
+    page = duty.page
+    assert page.viewport_size["width"] == 390
+    page.locator(f"#{first} h2 a").click()
+    expect(page.locator("[name=nearby]:checked")).to_have_count(4)
+    look(page, "natt-1-meldinger")
+    taps = (".acknowledge button", "[action$=samle] button", "[value=send_crew]", "[value=arrive]")
+    taps += ("[value=shut_off]", "[action$=varsle] button", "button:has-text('Publiser nå')")
+    for tap in taps:  # eight, with the one that opened the incident
+        if "varsle" in tap or "Publiser" in tap:
+            look(page, f"natt-{taps.index(tap)}")
+        if "Publiser" in tap:
+            expect(page.locator("[aria-labelledby=sms]")).to_contain_text("Vannet er stengt")
+        with page.expect_navigation():
+            page.locator(tap).click()
+
+    duty.open("/hendelser")
+    expect(page.locator("li.item", has_text=words)).to_have_count(1)
+    expect(page.locator("[aria-labelledby=naa]")).to_contain_text("Stengt vann: Eksempelveien")
+    visitor = new_client(viewport=SIZES[0])
+    visitor.open("/akutt")
+    expect(visitor.page.locator("#driftsmeldinger")).to_contain_text("stengt: Eksempelveien")
+    look(visitor.page, "natt-7-akutt")
+    duty.open(f"/hendelser/{first}")
+    page.locator("#lukk summary").click()
+    page.locator("[name=water][value=on]").check()
+    page.select_option("[name=cause]", index=1)
+    page.fill("#f-note", "Tettet")
+    page.locator("#lukk button").click()
+    expect(page.locator("main")).not_to_contain_text("Stengt vann: Eksempelveien")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 NOT_PAGES = {
+    "/gjelder-na": "a fragment of the queue and the emergency form",
     "/foretak/webhooks/{webhook_id}": "checked in test_webhooks.py",
     "/webhooks/{webhook_id}": "checked in test_webhooks.py",
     "/logg-inn/tilbyder": "sends the browser on to the utility's own login",

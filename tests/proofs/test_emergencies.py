@@ -25,9 +25,8 @@ from sqlalchemy import create_engine, func, insert, select
 from deploy.local.description import Description
 from deploy.local.testbed import Testbed
 from services.chassis import clock
-from services.notify.delivery.model.deliveries import Attempt, Delivery
+from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.rules.call_limits import MAX_CALLS, MAX_SMS, RATE_WINDOW
-from services.notify.incidents.model.incidents import Incident
 from tests.bench.report import quantile
 from tests.journeys.breaking import dying
 from tests.journeys.phones import NO_CERTIFICATES, Phones
@@ -44,9 +43,9 @@ ON_CALL = {"fjordby": "+4799900001", "vestvik": "+4799900004"}
 """The on-call phone number at each utility."""
 AHEAD = 2000
 SECONDS_BETWEEN_REPORTS = 1.3 * RATE_WINDOW.total_seconds() / (MAX_SMS[0] * len(ON_CALL))
-"""New reports alone stay below the phones' SMS rate limit. With escalations they exceed it."""
-MIN_NAMED_SHARE = 0.95
-"""The lifeline has its own rate limit, so few reports should be left to a shared call."""
+"""New reports stay below the phones' SMS limit. Their escalations must leave them room."""
+MAX_SECONDS = 30
+"""From a report's acceptance to its first page, which may have to wait for a restart."""
 PARTS = (
     "gateway",
     "notify",
@@ -99,43 +98,6 @@ def arrival_times(system: Description, *kinds: str) -> dict[str, list[datetime]]
                 if word.startswith("sted-") and message["kind"] in kinds:
                     reported.setdefault(word, []).append(datetime.fromisoformat(message["sent_at"]))
     return reported
-
-
-def shared_call_times(system: Description) -> dict[str, datetime]:
-    """Map each report's marker to the time at which an on-call phone got a call that included it.
-
-    A call names only its first report. The portal's records give the call's id for the others.
-    """
-    settings = json.loads(Path(system.environment_file).read_text())
-    engine = create_engine(settings["notify"]["DATABASE_URL"])
-    with engine.connect() as connection:
-        first_pages = connection.execute(
-            select(Incident.reference, Incident.report, Attempt.provider_id).outerjoin(
-                Attempt, Attempt.ended_at == Incident.paged_at
-            )
-        ).all()
-    engine.dispose()
-    calls = {
-        (utility, message["id"]): datetime.fromisoformat(message["sent_at"])
-        for utility, phone in ON_CALL.items()
-        for message in Phones(system.sandbox_url).messages(phone)
-        if message["kind"] == "call"
-    }
-    times = {}
-    for reference, content, by_notify in first_pages:
-        by_lifeline = Path(settings["lifeline"]["SPOOL_DIR"], f"{reference}.rung")
-        call = json.loads(by_lifeline.read_text())["sid"] if by_lifeline.exists() else by_notify
-        if at := calls.get((content["utility"], call)):
-            times[content["place"]["address"].split()[-1]] = at
-    return times
-
-
-def first_page_times(system: Description) -> dict[str, datetime]:
-    """Map each report's marker to the time of its first call or SMS, its own or shared."""
-    pages = arrival_times(system, "call", "sms")
-    for marker, at in shared_call_times(system).items():
-        pages.setdefault(marker, []).append(at)
-    return {marker: min(times) for marker, times in pages.items()}
 
 
 def print_measurement(capsys: pytest.CaptureFixture[str], measured: str) -> None:
@@ -221,17 +183,19 @@ def test_every_report_is_delivered_while_components_are_killed(
             accepted[marker] = report(testbed, utility, marker, 1000 + number)
             time.sleep(SECONDS_BETWEEN_REPORTS)
 
+    def arrived() -> dict[str, list[datetime]]:
+        return arrival_times(testbed, "call", "sms")
+
     with suppress(NeverHappened):
-        until(lambda: accepted.keys() <= first_page_times(testbed).keys(), within=180)
-    paged = first_page_times(testbed)
-    assert not accepted.keys() - paged.keys(), "these reports never reached the phone"
-    named = accepted.keys() & arrival_times(testbed, "call", "sms").keys()
-    after = [(paged[marker] - at).total_seconds() for marker, at in accepted.items()]
+        until(lambda: accepted.keys() <= arrived().keys(), within=180)
+    paged = arrived()
+    assert not accepted.keys() - paged.keys(), "these reports were never named to the phone"
+    after = [(min(paged[marker]) - at).total_seconds() for marker, at in accepted.items()]
     print_measurement(
         capsys,
-        f"{REPORTS} reports while {len(deaths)} parts died: {len(named)} named, all paged after "
+        f"{REPORTS} reports while {len(deaths)} parts died: all named after "
         f"{max(quantile(after, 0.5), 0):.1f} s (median), {quantile(after, 0.99):.1f} s (p99), "
         f"{max(after):.1f} s (longest)",
     )
     if JUDGED:
-        assert len(named) >= MIN_NAMED_SHARE * REPORTS
+        assert max(after) <= MAX_SECONDS

@@ -25,7 +25,7 @@ from deploy.local.testbed import Testbed
 from services.chassis import clock
 from tests.journeys.visitor import Visitor
 from tests.proofs import upgrade_data as data
-from tests.proofs import upgrade_modules
+from tests.proofs import upgrade_modules, upgrade_water
 from tests.proofs.test_backup import make
 from tests.releases.snapshot import recorded
 from tests.releases.source import RELEASES, runnable
@@ -54,6 +54,8 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
 
     with Testbed(release=old) as testbed:
         with data.users(testbed.here) as clients:
+            if has_outages := RELEASES.index(release) >= 4:
+                upgrade_water.write(testbed.here, clients)
             before = write_and_read(clients, release)
             if has_backups:
                 make("backup", testbed.data, backups, release=old)
@@ -71,6 +73,8 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             if before.stored.format == 4:
                 upgrade_modules.assert_owners_and_orders_are_converted(clients, before.stored)
                 upgrade_modules.assert_paper_cases_are_repaired(clients, before.stored)
+            if has_outages:
+                upgrade_water.assert_outages_continue(testbed.here, clients)
             if before.stored.staff_cases:
                 upgrade_modules.assert_meters_are_whole(clients)
                 upgrade_modules.assert_the_firm_gets_its_own_mail(clients)

@@ -27,6 +27,7 @@ from tests.support.waiting import until
 ACCOUNTS = {
     "firm": FIRM_ADMIN,
     **{role: STAFF[role] for role in ("caseworker", "approver", "registrar", "administrator")},
+    "duty": STAFF["duty"],
 }
 INVALID_ADDRESS = "per@firma..example"
 INVALID_ANSWERS = {

@@ -88,12 +88,20 @@ class FrontPageCache:
         elif envelope.type in {SeminarPublished.type_name(), SeminarCalledOff.type_name()}:
             requested.seminars.expire()
 
-    async def get(self, utility: str) -> FrontPage:
-        """Return a utility's front page, with stale or empty sections if a service is down."""
+    def _queries(self, utility: str) -> _CachedQueries:
         utility = utility_shown(utility)
         if utility not in self._asked:
             self._asked[utility] = _CachedQueries(self._services, utility)
-        requested = self._asked[utility]
+        return self._asked[utility]
+
+    async def disruptions(self, utility: str) -> list[PublicNoticeView]:
+        """Return the notices about what is going on now, without plans and endings."""
+        holding, now = (await self._queries(utility).notices.get()).items, clock.now()
+        return [each for each in holding if each.starts_at and each.starts_at <= now]
+
+    async def get(self, utility: str) -> FrontPage:
+        """Return a utility's front page, with stale or empty sections if a service is down."""
+        requested = self._queries(utility)
         notices, news, seminars, types = await asyncio.gather(
             requested.notices.get(),
             requested.news.get(),

@@ -20,7 +20,7 @@ from gateway.ui.forms import PostedForm, on_refusal, read_form, validate, with_i
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.positions import place_of
 from gateway.ui.routes import contractor_pages
-from services.chassis.messages import is_practice
+from services.chassis.messages import is_practice, utility_shown
 
 router = contractor_pages()
 HAZARDS = ("ice", "undermining", "traffic", "electricity", "landslide", "other")
@@ -40,6 +40,7 @@ async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
         for_utility=utility,
         modules_off=gateway.portals.modules_off(utility),
         utility=utility,
+        is_own_utility=utility == utility_shown(caller.utility),
         other_utilities=others,
         hazards=HAZARDS,
         roles=ROLES,

@@ -58,7 +58,7 @@ async def surroundings(
     request: Request, caller: Caller, incident: IncidentView
 ) -> IncidentSurroundings:
     """Look up the work near an incident, with a short timeout for each service. Never raises."""
-    query = await or_none(_query(request, caller, incident), within=MAX_WAIT)
+    query = await locate(request, caller, incident)
     if query is None:
         return IncidentSurroundings(state="no_position")
     found = await or_none(caller.call(query), within=MAX_WAIT)
@@ -69,6 +69,10 @@ async def surroundings(
     return IncidentSurroundings(
         state="found", radius=found.radius, sites=sites, surveys=found.surveys
     )
+
+
+async def locate(request: Request, caller: Caller, incident: IncidentView) -> ListWorkNearby | None:
+    return await or_none(_query(request, caller, incident), within=MAX_WAIT)
 
 
 async def _query(request: Request, caller: Caller, incident: IncidentView) -> ListWorkNearby | None:

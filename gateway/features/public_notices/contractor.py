@@ -23,7 +23,7 @@ async def show_notices(
     """List public notices, the latest update of each. For htmx, render the front page's banners."""
     if request.headers.get("hx-request"):
         front = await gateway_of(request).part(FrontPageCache).get(caller.utility)
-        template = "contractor/parts/public_notice_bars.html"
+        template = "shared/parts/public_notice_bars.html"
         return fragment(request, caller, template, holding=front.notices)
     found = await caller.call(ListPublicNotices(utility=caller.utility, cursor=cursor))
     return await page(

@@ -98,6 +98,7 @@ async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
         PublishPublicNotice,
         notice_id=notice_id,
         to_firms=form.text("to_firms") == "yes",
+        alone_because=form.text("alone_because"),
     )
     return redirect(f"/driftsmeldinger/{notice_id}")
 
@@ -105,8 +106,8 @@ async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
 @router.get("/driftsmeldinger/{notice_id}/endre")
 async def show_draft(request: Request, caller: Writer, notice_id: str) -> Response:
     draft = await _find(caller, notice_id)
-    if draft.published_at:
-        raise PageNotFound
+    if draft.published_at:  # by a colleague, if this redisplays a refused form
+        return await show_notice(request, caller, notice_id)
     return await _show_form(
         request,
         caller,
@@ -153,6 +154,7 @@ async def _write(request: Request, caller: Caller, **which: Any) -> PublicNotice
         kind=form.text("kind") or None,
         area=form.text("area"),
         shapes=shapes,
+        extent=form.text("extent") or None,
         starts_at=form.instant("starts_at"),
         ends_at=form.instant("ends_at"),
         note=form.translations("note"),

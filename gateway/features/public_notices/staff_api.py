@@ -11,7 +11,9 @@ from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to, operator
 from services.notify.contract.operations.public_notices import (
     DiscardPublicNotice,
+    DraftIncidentNotice,
     GetOrderNotice,
+    ListOutages,
     ListPublicNotices,
     PublishPublicNotice,
     WritePublicNotice,
@@ -37,6 +39,8 @@ router.forward(
     summary="Update a draft public notice",
 )
 router.forward("POST", "/operator/public-notices/{notice_id}/publish", PublishPublicNotice)
+router.forward("GET", "/operator/outages", ListOutages)
+router.forward("POST", "/operator/incidents/{reference}/public-notice", DraftIncidentNotice)
 router.forward("DELETE", "/operator/public-notices/{notice_id}", DiscardPublicNotice, 204)
 
 

@@ -43,8 +43,8 @@ def ask_about_quotations(case: LockedCase, written: BaseModel | None) -> None:
 def list_ending_with(case: LockedCase) -> list[WorkOrder]:
     """Return the orders that are cancelled if the case ends. A needed turn-on remains."""
     placed = _orders(case)
-    needed = "turn_on" if Water(placed).is_off else None
-    return [x for x in placed if x.status in {*UPCOMING, "postponed"} and x.kind != needed]
+    needed = [each for outage in Water(placed).off for each in outage.turn_ons]
+    return [x for x in placed if x.status in {*UPCOMING, "postponed"} and x not in needed]
 
 
 def _orders(case: LockedCase) -> Sequence[WorkOrder]:
@@ -63,7 +63,7 @@ def _left_by_closing(case: LockedCase) -> list[Question]:
     placed, status = _orders(case), case.row.status
     water, crews = Water(placed), [x for x in placed if x.status in HOLDS_A_CREW]
     return [
-        Question("water_off", water.lacks_turn_on_order and water.off_since),
+        Question("water_off", [x.changed_at for x in water.off if x.is_left_off]),
         Question("somebody_comes", [(x.id, x.starts_at) for x in crews if x.kind != "turn_on"]),
         Question("not_in_order", needs_reinspection(placed) and len(placed)),
         Question("work_not_done", status in APPROVED and case.work_terms and status),
@@ -77,7 +77,7 @@ def _left_by_completing(case: LockedCase) -> list[Question]:
     return [
         Question("somebody_comes", [(x.id, x.starts_at) for x in list_ending_with(case)]),
         Question("not_in_order", needs_reinspection(placed) and len(placed)),
-        Question(check, water.off_since, FieldError(field="", code="water_off")),
+        Question(check, [x.changed_at for x in water.off], FieldError(field="", code="water_off")),
     ]
 
 

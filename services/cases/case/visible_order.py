@@ -116,5 +116,6 @@ class VisibleOrder:
             told_wrong_time=self.told_wrong_time,
             actions=available_actions(self.context),
             log=row.log,
+            outage_ids=row.outage_ids,
             version_token=version_token(row.id, len(row.log)),
         )

@@ -3,8 +3,19 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from typing import Literal
 
-from sqlalchemy import Double, ForeignKey, Index, Text, UniqueConstraint, literal_column, select
+from sqlalchemy import (
+    Double,
+    ForeignKey,
+    Index,
+    Text,
+    UniqueConstraint,
+    literal_column,
+    select,
+    text,
+)
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
 from services.cases.contract.types.enums import OrderKind, OrderStatus
@@ -32,6 +43,7 @@ class WorkOrder(Base):
         UniqueConstraint("utility", "number"),
         Index("ix_work_order_case_id", "case_id"),
         Index("ix_work_order_calendar", "utility", "starts_at"),
+        Index("ix_work_order_water", "utility", postgresql_where=text("water IS NOT NULL")),
         Index("ix_work_order_placed", "utility", "created_at"),
         Index("ix_work_order_firm", "utility", "firm_id", "starts_at"),
     )
@@ -77,6 +89,10 @@ class WorkOrder(Base):
     """How far from the property a shut-off reaches, if the firm has stated it."""
     with_shut_off: Mapped[bool] = mapped_column(default=False, server_default="false")
     """Whether this turn-on's latest change was made through its shut-off."""
+    outage_ids: Mapped[list[str]] = mapped_column(JSONB, default=list, server_default="[]")
+    """The ids of the shut-offs that a turn-on ends; for a shut-off, its own."""
+    water: Mapped[Literal["off", "left_off"] | None] = mapped_column(Text)
+    """What `CaseOutage` derives for a shut-off, stored so that lists can filter on it."""
     wasted_trips: Mapped[int] = mapped_column(default=0)
     log: Mapped[list[OrderEntry]] = mapped_column(Json(list[OrderEntry]), default=list)
     created_at: Mapped[datetime]
@@ -89,6 +105,18 @@ class WorkOrder(Base):
     def shows_suspension_to(self, actor: Actor) -> bool:
         """Return whether the firm is suspended, and the actor is staff."""
         return actor.audience == "operator" and self.firm_status == "suspended"
+
+
+class KnownOutage(Base):
+    """The latest fact about an outage at an incident, from notify's events."""
+
+    __tablename__ = "known_outage"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    incident: Mapped[str] = mapped_column(primary_key=True)
+    outage_id: Mapped[str] = mapped_column(primary_key=True)
+    fact: Mapped[str]
+    at: Mapped[datetime]
 
 
 class OrderSetup(Base):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any, Self
 
 from services.cases.case.locked import LockedCase
@@ -32,7 +33,6 @@ from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.domain import order_moves
 from services.cases.domain.order_moves import (
     CONFIRMED,
-    OPEN,
     RESCHEDULING_ACTIONS,
     UPCOMING,
     OrderMove,
@@ -43,8 +43,7 @@ from services.cases.domain.water import Water
 from services.cases.fees import charges
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
-from services.cases.orders.outages import outages_of, still_off
-from services.cases.orders.pairs import ends, is_backwards
+from services.cases.orders.outages import outages_of
 from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -98,9 +97,10 @@ class LockedOrder(VisibleOrder):
         work, row, actor = case.work, case.row, case.work.actor
         contact = None if for_firm else PersonRef(person_id=actor.user_id, name=actor.name)
         own = FirmRef(firm_id=actor.firm_id, name=actor.firm_name, orgnr=actor.firm_orgnr)
-        firm = for_firm or own
+        firm, order_id = for_firm or own, new_id()
         order = WorkOrder(
-            id=new_id(),
+            id=order_id,
+            outage_ids=[order_id] if request.kind == "shut_off" else [],
             utility=row.utility,
             number=number,
             case_id=row.id,
@@ -162,12 +162,9 @@ class LockedOrder(VisibleOrder):
         """
         if self.row.kind != "shut_off":
             return
-        placed = orders.list_of_case(self.work.session, self.row.case_id)
-        coming = [each for each in placed if each.kind == "shut_off" and each.status in OPEN]
-        shut_offs = [*still_off(placed), *coming]
-        for row in placed:
-            is_pending = row.kind == "turn_on" and row.status in {*UPCOMING, "postponed"}
-            if is_pending and not any(ends(row, each, placed) for each in shut_offs):
+        water = self.water
+        for row in water.of(self.row).turn_ons:
+            if row.status in {*UPCOMING, "postponed"} and not water.waiting_for(row):
                 type(self)(self.case, row)._cancel(reason, nothing_to_turn_on=True)
 
     @classmethod
@@ -209,7 +206,11 @@ class LockedOrder(VisibleOrder):
         Raises the same errors as `apply`.
         """
         move = order_moves.choose(self.context, action)
-        if action == "complete" and self.row.kind == "turn_on" and self.water.awaits_shut_off:
+        if (
+            action == "complete"
+            and self.row.kind == "turn_on"
+            and self.water.awaits_shut_off(self.row)
+        ):
             raise ActionNotOpen(action=action, status=self.row.status, reason="not_shut_off")
         return move
 
@@ -221,10 +222,12 @@ class LockedOrder(VisibleOrder):
         move = self.ensure_open(action)
         self.record(action, status or move.target or self.row.status, reason)
 
-    def record(self, action: str, status: OrderStatus, reason: str = "") -> None:
-        """Perform an order action without checking that it is allowed."""
+    def record(
+        self, action: str, status: OrderStatus, reason: str = "", *, at: datetime | None = None
+    ) -> None:
+        """Perform an order action without checking that it is allowed. `at` backdates it."""
         self.row.status = status
-        self._write(action, reason)
+        self._write(action, reason, at)
         charges.record_order_action(self.work, self.case.row, self.row, action)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
         self.case.update_waiting_on()
@@ -257,8 +260,8 @@ class LockedOrder(VisibleOrder):
         The end of the case does not supersede a turn-on order.
         """
         if self.row.kind == "turn_on":
-            return self.water.is_off
-        is_on_again = self.row.kind == "shut_off" and not self.water.is_off
+            return any(x.shut_off.changed_at > self.row.changed_at for x in self.water.off)
+        is_on_again = self.row.kind == "shut_off" and self.water.of(self.row).is_over
         return is_on_again or self.case.row.status in ENDED
 
     def _has_lost_its_crew(self) -> bool:
@@ -296,21 +299,20 @@ class LockedOrder(VisibleOrder):
         row.crew = booked.crew
 
     @property
-    def water(self) -> Water:
+    def water(self) -> Water[Any]:
         """The case's water supply state, derived from all its orders including this one."""
         return Water(orders.list_of_case(self.work.session, self.row.case_id))
 
     @property
     def leaves_water_off(self) -> bool:
         """Whether abandoning this turn-on order leaves the water off with no other order."""
-        return self.row.kind == "turn_on" and self.water.lacks_turn_on_order
+        return any(x.is_left_off for x in self.water.waiting_for(self.row))
 
     def ensure_water_in_order(self) -> None:
         """Raise NoWorkThatDay if the water would be turned on before it is shut off."""
         if self.row.kind not in {"shut_off", "turn_on"}:
             return
-        placed = orders.list_of_case(self.work.session, self.row.case_id)
-        if Water(placed).is_planned_backwards or is_backwards(self.row, placed):
+        if self.water.is_backwards(self.row):
             code = "before_shut_off" if self.row.kind == "turn_on" else "after_turn_on"
             raise NoWorkThatDay(errors=[FieldError(field="wanted.date", code=code)])
 
@@ -345,8 +347,11 @@ class LockedOrder(VisibleOrder):
             contact=row.contact,
         )
         if row.kind in {"shut_off", "turn_on"}:
-            placed = orders.list_of_case(self.work.session, row.case_id)
-            facts["outages"] = outages_of(placed, self.case.type.properties(self.case.row.form))
+            water = self.water
+            for each in water.outages:
+                is_off = each.phase == "off"
+                each.shut_off.water = "left_off" if each.is_left_off else "off" if is_off else None
+            facts["outages"] = outages_of(water, self.case.type.properties(self.case.row.form))
         self.case.emit(event, order=order, **facts)
 
     @property
@@ -354,10 +359,10 @@ class LockedOrder(VisibleOrder):
         """The email address at which the zone receives order notifications."""
         return self.case.zone.email if self.case.zone else ""
 
-    def _write(self, action: str, reason: str) -> None:
+    def _write(self, action: str, reason: str, at: datetime | None = None) -> None:
         work, row = self.work, self.row
         entry = OrderEntry(
-            at=work.now,
+            at=at or work.now,
             action=action,
             status=row.status,
             by=work.actor.name,

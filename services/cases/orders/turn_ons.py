@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC
+from datetime import UTC, datetime
 from typing import Any
 
 from services.cases.case.locked import LockedCase
@@ -11,15 +11,14 @@ from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.types.enums import OrderStatus
 from services.cases.contract.types.orders import OrderDetails
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.order_moves import CONFIRMED, OPEN, UPCOMING
+from services.cases.domain.order_moves import CONFIRMED, UPCOMING
 from services.cases.domain.order_times import Interval
 from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import Booked
-from services.cases.orders.outages import still_off
-from services.cases.orders.pairs import ends, last_start
-from services.cases.store import order_rules, orders
+from services.cases.store import order_rules
 from services.chassis.clock import OSLO
+from services.chassis.norway import at_local_time
 
 
 class TurnOn:
@@ -30,7 +29,7 @@ class TurnOn:
     """
 
     def __init__(self, order: LockedOrder) -> None:
-        self._shut_off, self._old_start = order, last_start(order.row)
+        self._shut_off, self._old_start = order, _last_start(order.row)
         self._order = _find(order)
         self._before = self._order.window if self._order else None
         self._is_recorded = False
@@ -109,6 +108,7 @@ def place_urgent_turn_on(
     request = PlaceOrder(case_id=case.row.id, kind="turn_on", urgent=True, details=details)
     number = order_rules.next_number(order_rules.lock(work.session, shut_off.utility), work.now)
     order = LockedOrder.place(case, request, number, for_firm=shut_off.firm)
+    order.row.outage_ids = [shut_off.id]
     case.note("order_work", order.facts())
     case.update_waiting_on()
     return order
@@ -119,16 +119,16 @@ def _find(order: LockedOrder) -> LockedOrder | None:
     is_offered = any(each.kind == "turn_on" and each.offered for each in order.rules.kinds)
     if order.row.kind != "shut_off" or not is_offered:
         return None
-    placed = orders.list_of_case(order.work.session, order.row.case_id)
-    coming = [row for row in placed if row.kind in {"shut_off", "turn_on"} and row.status in OPEN]
-    coming.sort(key=lambda row: (last_start(row) or row.created_at, row.number))
-    shut_offs = still_off(placed)
-    for row in coming:
-        if row.kind == "shut_off":
-            shut_offs.append(row)
-            continue
-        if [x for x in shut_offs if ends(row, x, placed)] == [order.row] and row.status in UPCOMING:
-            found = LockedOrder(order.case, row)
-            return found if not order.case.by_firm or found.is_own else None
-        shut_offs = [x for x in shut_offs if not ends(row, x, placed)]
-    return None
+    water = order.water
+    own = [x for x in water.of(order.row).turn_ons if x.status in UPCOMING]
+    row = min(own, key=lambda each: (each.starts_at or each.created_at, each.number), default=None)
+    if row is None or len(water.waiting_for(row)) != 1:
+        return None
+    found = LockedOrder(order.case, row)
+    return found if not order.case.by_firm or found.is_own else None
+
+
+def _last_start(row: WorkOrder) -> datetime | None:
+    """Return the start of the order's window, or of the one that it was postponed from."""
+    logged = (entry.window for entry in reversed(row.log) if entry.window)
+    return row.starts_at or next((at_local_time(each.day, each.from_) for each in logged), None)

@@ -17,7 +17,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.model import Case
 from services.cases.repair_orders.rules import Terms
 from services.cases.repair_orders.store import TERMS
-from services.cases.store import documents, identity
+from services.cases.store import documents, identity, orders
 from services.chassis.db.work import Work
 from services.chassis.i18n import show_date
 from services.chassis.norway import end_of_day
@@ -58,7 +58,17 @@ def follow_notices(work: Work, row: Case, number: str) -> None:
     record = records.of_step(
         order.last_step, subject="message" if row.status == "appealed" else None
     )
-    order.emit(event, reason=reason, record=record)
+    waiting: dict[str, Any] = (
+        {"water_off_after": terms_of(row).incident}
+        if is_fulfilled and is_water_off(work, row)
+        else {}
+    )
+    order.emit(event, reason=reason, record=record, **waiting)
+
+
+def is_water_off(work: Work, row: Case) -> bool:
+    """Return whether the water is off after the incident that the order was made from."""
+    return orders.is_off_at_incident(work.session, row.utility, terms_of(row).incident)
 
 
 def _reason(row: Case, number: str) -> str:
@@ -114,5 +124,6 @@ def demand(work: Work, row: Case) -> RepairDemand:
         text=None if is_shielded else text,
         due_on=terms.due_on,
         is_issued=row.decision is not None,
+        water_off=is_water_off(work, row),
         notice_type=statutory_types().repair_notice,
     )

@@ -38,7 +38,8 @@ class RepairOrders(Plugin):
 
     def view_fields(self, case: GuardedCase) -> dict[str, Any]:
         if TERMS.get(case.row):
-            return {"repair": order.view(case.row)}
+            water = {"water_off": order.is_water_off(case.work, case.row)}
+            return {"repair": order.view(case.row).model_copy(update=water)}
         if not notices.is_notice(case) or not _may_see_orders(case):
             return {}
         shown = notices.view(case, for_staff=not case.by_firm)

@@ -17,7 +17,6 @@ from services.cases.contract.types.sites import (
 )
 from services.cases.domain.order_moves import ABANDONED
 from services.cases.domain.transitions.base import APPROVED
-from services.cases.domain.water import Water
 from services.cases.model import Case, WorkOrder
 from services.cases.model.case_indexes import FITTER_FIELD
 from services.cases.sites import rules, store
@@ -87,8 +86,6 @@ def _trench(work: Work, case: Case, today: list[WorkOrder]) -> TrenchState | Non
 
 
 def _shut_offs(orders: list[WorkOrder], today: list[WorkOrder]) -> list[SiteShutOff]:
-    done = [each for each in orders if each.kind == "shut_off" and each.status == "done"]
-    still_off = max(done, key=attrgetter("changed_at")) if Water(orders).is_off else None
     return [
         SiteShutOff(
             order_id=order.id,
@@ -96,10 +93,10 @@ def _shut_offs(orders: list[WorkOrder], today: list[WorkOrder]) -> list[SiteShut
             status=order.status,
             starts_at=order.starts_at,
             ends_at=order.ends_at,
-            water_is_off=order is still_off,
+            water_is_off=order.water is not None,
         )
         for order in orders
-        if order is still_off or (order.kind == "shut_off" and order in today)
+        if order.water or (order.kind == "shut_off" and order in today)
     ]
 
 

@@ -12,7 +12,6 @@ from services.cases.model import Case, DeliveredItem, WorkOrder
 from services.cases.model.case_indexes import EXTENT, UNFINISHED
 from services.cases.sites.rules import RADIUS, SURVEY_AGE, SURVEY_ITEM
 from services.cases.store.access import visible
-from services.cases.store.orders import is_recent_shut_off
 from services.chassis.db.work import Work
 from services.chassis.geometry import in_degrees
 
@@ -37,8 +36,10 @@ def list_active(work: Work, at: Corner) -> Sequence[Case]:
 
 
 def list_with_shut_off(work: Work, at: Corner) -> Sequence[Case]:
-    """Return the cases near a position, ended ones too, with a recent shut-off."""
-    shut_off = select(WorkOrder.case_id).where(is_recent_shut_off(work))
+    """Return the cases near a position, ended ones too, whose water is off."""
+    shut_off = select(WorkOrder.case_id).where(
+        WorkOrder.utility == work.actor.utility, WorkOrder.water.is_not(None)
+    )
     found = select(Case).where(Case.id.in_(shut_off), Case.number.is_not(None), _near(work, at))
     return work.session.scalars(found).all()
 

@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
 
-from sqlalchemy import ColumnElement, DateTime, and_, cast, func, or_, select, type_coerce, update
-from sqlalchemy.dialects.postgresql import JSONB
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import ColumnElement, and_, func, or_, select, update
+from sqlalchemy.orm import Session
 
 from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.order_errors import OrderNotFound
 from services.cases.domain.order_moves import HOLDS_A_CREW, OPEN
 from services.cases.domain.order_times import Booking, Interval
 from services.cases.model import Case, KnownFirm, WorkOrder
+from services.cases.model.orders import KnownOutage
 from services.cases.store.access import side_of, visible
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
@@ -26,8 +26,6 @@ MAX_CALENDAR_ORDERS = 2000
 """Maximum orders in a calendar; ten crews handle about 600 a month."""
 UNPLANNED_AT = datetime.min.replace(tzinfo=UTC)
 """Cursor position of unscheduled orders, which sort before all others."""
-SHUT_OFF_WARNING_PERIOD = timedelta(days=30)
-"""How long a shut-off is flagged; after that the water is assumed to be on again, unrecorded."""
 
 
 def _visible(actor: Actor) -> ColumnElement[bool]:
@@ -126,71 +124,23 @@ def move_to_zone(session: Session, case_id: str, zone: str) -> None:
     )
 
 
-def _changed_at(order: type[WorkOrder]) -> ColumnElement[datetime]:
-    last: ColumnElement[str] = type_coerce(order.log, JSONB)[-1]["at"].astext
-    return cast(last, DateTime(timezone=True))
-
-
-def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
-    """Match completed shut-offs with no later turn-on, and no open one that has a time.
-
-    A turn-on that was ordered with another, coming shut-off does not count.
-    """
-    on, off = aliased(WorkOrder), aliased(WorkOrder)
-    is_for_another = (
-        select(off.id)
-        .where(
-            off.case_id == on.case_id,
-            off.created_at == on.created_at,
-            off.kind == "shut_off",
-            off.status.in_(OPEN),
-        )
-        .exists()
-    )
-    done_since = and_(on.status == "done", _changed_at(on) >= _changed_at(WorkOrder))
-    turned_on = select(on.id).where(
-        on.case_id == WorkOrder.case_id,
-        on.kind == "turn_on",
-        or_(and_(on.status.in_(OPEN), on.status != "postponed", ~is_for_another), done_since),
-    )
-    return and_(
-        WorkOrder.kind == "shut_off",
-        WorkOrder.status == "done",
-        _changed_at(WorkOrder) > now - SHUT_OFF_WARNING_PERIOD,
-        ~turned_on.exists(),
-    )
-
-
-def is_recent_shut_off(work: Work) -> ColumnElement[bool]:
-    """Match the utility's shut-offs that were done within `SHUT_OFF_WARNING_PERIOD`."""
-    starts_at, since = WorkOrder.starts_at, work.now - SHUT_OFF_WARNING_PERIOD
-    return and_(
-        WorkOrder.utility == work.actor.utility,
-        # Only bounds the index scan, with room for a shut-off that was reported late.
-        or_(starts_at.is_(None), starts_at > since - SHUT_OFF_WARNING_PERIOD),
-        WorkOrder.kind == "shut_off",
-        WorkOrder.status == "done",
-        _changed_at(WorkOrder) > since,
-    )
-
-
 def list_cases_left_off(work: Work) -> Sequence[str]:
     """Return the ids of the cases in which the actor's firm must order a time for the turn-on."""
     firm_id = work.actor.firm_id
     found = select(WorkOrder.case_id).where(
-        is_recent_shut_off(work),
+        WorkOrder.utility == work.actor.utility,
         or_(WorkOrder.firm_id == firm_id, WorkOrder.applicant_id == firm_id),
-        _leaves_water_off(work.now),
+        WorkOrder.water == "left_off",
     )
     return work.session.scalars(found.distinct()).all()
 
 
-def list_done_shut_offs(work: Work, firm_id: str) -> Sequence[WorkOrder]:
-    """Return the shut-offs that were recently done for a firm, the latest first."""
+def list_off(work: Work, firm_id: str) -> Sequence[WorkOrder]:
+    """Return the shut-offs of a firm whose water is off, the latest first."""
     found = select(WorkOrder).where(
-        _visible(work.actor), WorkOrder.firm_id == firm_id, is_recent_shut_off(work)
+        _visible(work.actor), WorkOrder.firm_id == firm_id, WorkOrder.water.is_not(None)
     )
-    return work.session.scalars(found.order_by(_changed_at(WorkOrder).desc())).all()
+    return work.session.scalars(found.order_by(WorkOrder.created_at.desc())).all()
 
 
 def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | None]:
@@ -208,7 +158,7 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
     at, key = cursors.read_time(wanted.cursor) or (UNPLANNED_AT, "")
     unplanned = [WorkOrder.starts_at.is_(None), WorkOrder.id > key]
     if wanted.water_off:
-        conditions.append(_leaves_water_off(work.now))
+        conditions.append(WorkOrder.water == "left_off")
     elif not wanted.case_id:
         unplanned.append(WorkOrder.status.in_(OPEN))
     timed: list[ColumnElement[bool]] = [WorkOrder.starts_at.is_not(None)]
@@ -232,3 +182,9 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
     return paginate(
         rows, wanted.limit, lambda last: cursors.write(last.starts_at or UNPLANNED_AT, last.id)
     )
+
+
+def is_off_at_incident(session: Session, utility: str, reference: str) -> bool:
+    """Return whether the latest fact about one of the incident's outages is that it is off."""
+    off = select(KnownOutage.outage_id).filter_by(utility=utility, incident=reference, fact="off")
+    return bool(reference and session.scalar(off.limit(1)))

@@ -12,7 +12,6 @@ from services.notify.contract.errors import IncidentMovedOn, IncidentNotFound
 from services.notify.contract.events.incidents import (
     IncidentAcknowledged,
     IncidentChanged,
-    IncidentWaterChanged,
 )
 from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
 from services.notify.delivery.messages.catalogue import word
@@ -22,8 +21,8 @@ from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.pager import cancel_calls
 from services.notify.incidents.reporters import notify_reporters
 from services.notify.incidents.store import incidents
-from services.notify.incidents.store.incident_log import WATER_KINDS
 from services.notify.incidents.views import view
+from services.notify.outages import store as outages
 
 
 def write_log(
@@ -70,6 +69,12 @@ class LockedIncident:
         for each in (row.reference, reference):
             work.checks.ensure_current(each, partial(versions.changes_since, work, each))
         return cls(work, row)
+
+    @classmethod
+    def load_with_outages(cls, work: Work, reference: str) -> Self:
+        """Like `load`, for an action that may change the water."""
+        outages.lock(work.session, work.actor.utility)
+        return cls.load(work, reference)
 
     @property
     def officer(self) -> Officer | None:
@@ -139,20 +144,6 @@ class LockedIncident:
             reference=row.reference, what=what, state=row.state, by=name, at=at
         )
         work.emit(changed, utility=row.utility)
-        if what in WATER_KINDS and by is None:
-            for each in self.order_ids:
-                work.emit(
-                    IncidentWaterChanged(
-                        reference=row.reference, order_id=each, is_on=what == "turn_on", by=name
-                    )
-                )
-
-    @property
-    def order_ids(self) -> list[str]:
-        """The urgent orders of the incident and of those merged into it."""
-        reference = self.row.reference
-        parts = incidents.parts_of(self.work.session, [reference]).get(reference, ())
-        return sorted({each.facts.get("order_id", "") for each in (self.row, *parts)} - {""})
 
     def view(self) -> IncidentRow:
         """Return the incident as a row of the duty centre's list."""

@@ -56,6 +56,7 @@ def new_incident(work: Work, report: EmergencyReport) -> Incident:
         rung_steps=0,
         texted_steps=0,
         facts={},
+        outage_ids=[],
         traceparent=tracing.traceparent(),
         created_at=work.now,
     )
@@ -103,7 +104,13 @@ def page(work: Work, waiting: Sequence[Incident]) -> int:
 def _page_phone(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
     phone_use.lock(work.session, phone)
     since = work.now - RATE_WINDOW
-    due.sort(key=lambda each: call_order(each.source_count, each.reported_at))
+    due.sort(
+        key=lambda x: (
+            is_batched(x.source_count),
+            _is_repeat(x),
+            call_order(x.source_count, x.reported_at),
+        )
+    )
     new = _own_texts(work, phone, due)
     texted = [each for each in due if _is_only_texted(each, rounds)]
     for incident in texted:
@@ -113,12 +120,17 @@ def _page_phone(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> 
             *phone_use.calls(work.session, phone, since),
             *phone_use.planned_calls(work.session, phone, since),
         ]
-        if free_at(to_call[0].source_count, calls) is None:
+        if free_at(to_call[0].source_count, calls, is_repeat=_is_repeat(to_call[0])) is None:
             new = _call(work, phone, to_call, rounds) + new  # the call is sent first
         else:
             due = texted
     send(work, new)
     return len(due)
+
+
+def _is_repeat(incident: Incident) -> bool:
+    """Return whether a phone has been paged about the incident at an earlier step."""
+    return incident.rung_steps > 0 and incident.paged_at is not None
 
 
 def _current_step(incident: Incident, rounds: Rounds) -> EscalationStep:
@@ -144,7 +156,9 @@ def _own_texts(work: Work, phone: str, due: Sequence[Incident]) -> list[NewDeliv
     new: list[NewDelivery] = []
     for incident in due:
         needs_sms = incident.texted_steps <= incident.rung_steps
-        if needs_sms and has_own_sms(incident.source_count, sent + len(new)):
+        if needs_sms and has_own_sms(
+            incident.source_count, sent + len(new), is_repeat=_is_repeat(incident)
+        ):
             incident.texted_steps = incident.rung_steps + 1
             new.append(_delivery(work, phone, incident, "sms", _values(incident)))
     return new

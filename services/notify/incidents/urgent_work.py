@@ -21,12 +21,14 @@ from services.notify.delivery.messages.catalogue import in_language
 from services.notify.delivery.recipients import RecipientUnknown
 from services.notify.directory import store as contacts
 from services.notify.directory.store import uses
+from services.notify.incidents import water
+from services.notify.incidents.following import log_water, notify_order, publish_fact
 from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, page_first
 from services.notify.incidents.store import incidents
 from services.notify.on_call.store import phones
-from services.notify.public_notices import store as public_notices
+from services.notify.outages import store as outages
 
 COUNTED_TOGETHER = timedelta(minutes=10)
 """The window in which a firm's urgent orders are counted for batching, like a source's reports."""
@@ -36,6 +38,7 @@ URGENT_ORDER = 2
 
 def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed) -> None:
     """Link an incident to the order or case that resulted from it, and log that."""
+    outages.lock(work.session, work.actor.utility)
     row = incidents.lock(work.session, event.incident) if event.incident else None
     if row is None or row.utility != work.actor.utility:
         return
@@ -44,12 +47,35 @@ def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed)
     incident = LockedIncident(work, row)
     if isinstance(event, UrgentOrderRegistered):
         order = event.order
-        linked = public_notices.shut_off(work.session, row.utility, row.facts.get("order_id", ""))
+        linked = outages.of_order(work.session, row.utility, row.facts.get("order_id", ""))
         if order.kind == "shut_off" or linked is None or linked.phase == "cancelled":
             row.facts = {**row.facts, "order_id": order.order_id}
         incident.note("order", f"{in_language(order.kind_title, 'nb')}, {order.number}", by="")
+        _link_outages(work, row, event)
     else:
         incident.note("application", event.firm.name, by="")
+
+
+def _link_outages(work: Work, row: Incident, event: OrderPlaced | UrgentOrderRegistered) -> None:
+    """Refer to the outage of a shut-off, or to those that are off when a turn-on is ordered.
+
+    A new shut-off joins the outage that the incident already has, unless another order has it.
+    """
+    session, order = work.session, event.order
+    off = [each.order_id for each in event.outages if each.phase == "off"]
+    for order_id in {"shut_off": [order.order_id], "turn_on": off}.get(order.kind, []):
+        own = (x for x in water.outages_of(session, row) if x.phase == "off" and not x.order_id)
+        outage = outages.of_order(session, row.utility, order_id)
+        if outage is None and (outage := next(own, None)):
+            outage.order_id = order_id
+            notify_order(work, outage, row.reference)
+        outage = outage or outages.add(
+            session, row.utility, id=order_id, order_id=order_id, is_tracked=True
+        )
+        row.outage_ids = sorted({*row.outage_ids, outage.id})
+        if outage.phase == "off":
+            log_water(LockedIncident(work, row), outage, order.number)
+            publish_fact(work, outage)
 
 
 def notify_documentation_owed(work: Work, event: DocumentationOwed) -> None:
@@ -117,7 +143,10 @@ def page_for_order(work: Work, event: OrderPlaced) -> None:
     ).model_dump()
     if incidents.add(work.session, incident):
         work.emit(IncidentReported(reference=incident.reference, severity=incident.severity))
-        page_first(work, incident)
+        if order.kind in ("shut_off", "turn_on"):
+            outages.lock(work.session, incident.utility)
+            _link_outages(work, work.session.get_one(Incident, incident.reference), event)
+        page_first(work, work.session.get_one(Incident, incident.reference))
 
 
 def _free_reference(work: Work, order: OrderFacts) -> str:

@@ -7,8 +7,10 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
+from services.chassis.db.work import Work
 from services.chassis.messages import version_of
-from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.references import is_test
+from services.notify.contract.types.emergencies import EmergencyReport, Place
 from services.notify.contract.types.incidents import (
     Colleague,
     IncidentFacts,
@@ -26,9 +28,12 @@ from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.rules.transitions import next_step, open_steps
 from services.notify.incidents.store import incident_list, incident_log, incidents
 from services.notify.incidents.texts import describe_place, reporter_name
+from services.notify.outages import areas
 from services.notify.public_notices import store as public_notices
 from services.notify.public_notices.rules import follow_ups
 
+NEARBY_METRES = 300
+MAX_NEARBY = 20
 WATER = ("unknown", "no", "partly", "yes")
 """The water states, from least to most severe."""
 
@@ -88,8 +93,9 @@ def _joined(part: Incident) -> JoinedReport:
     )
 
 
-def whole_view(session: Session, incident: Incident, *, reader: str, at: datetime) -> IncidentView:
+def whole_view(work: Work, incident: Incident) -> IncidentView:
     """Return an incident's full details and log, for a duty officer."""
+    session, reader, at = work.session, work.actor.user_id, work.now
     report, requested = _report(incident), incident.asked_phone or ""
     parts = incidents.parts_of(session, [incident.reference]).get(incident.reference, [])
     places = [_report(each).place for each in (incident, *parts)]
@@ -114,12 +120,30 @@ def whole_view(session: Session, incident: Incident, *, reader: str, at: datetim
             for each in colleagues
             if each.person_id not in (reader, incident.acknowledged_by_id)
         ],
-        is_water_off=bool(water.off_according_to(session, incident, at)),
+        is_water_off=water.is_off(session, incident),
+        is_reported_off=water.is_reported_off(session, incident),
+        is_unannounced=bool(water.unannounced(work, incident)),
+        nearby_reports=[_joined(each) for each in _nearby(session, incident, places)],
         steps=open_steps(incident.state),
         next_step=next_step(incident.state),
         log=_log(session, (incident, *parts)),
         notices=_notices(session, [each.reference for each in (incident, *parts)], at),
     )
+
+
+def _nearby(session: Session, incident: Incident, places: Sequence[Place]) -> list[Incident]:
+    if incident.state == "resolved" or is_test(incident.reference):
+        return []
+    circles = [ring for x in places for ring in areas.around(x.lat, x.lon, NEARBY_METRES)]
+    streets = {areas.street_of(each.address).casefold() for each in places} - {""}
+
+    def is_near(place: Place) -> bool:
+        if circles and place.lat is not None and place.lon is not None:
+            return areas.covers(circles, place.lat, place.lon)
+        return areas.street_of(place.address).casefold() in streets
+
+    others = incident_list.unmerged_open(session, incident.utility)
+    return [x for x in others if x is not incident and is_near(_report(x).place)][:MAX_NEARBY]
 
 
 def _notices(session: Session, references: Sequence[str], at: datetime) -> list[IncidentNotice]:

@@ -1,54 +1,95 @@
-"""Whether the water is off at an incident."""
+"""An incident's outages, with those of the reports that are merged into it."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import datetime
-from typing import Literal
 
 from sqlalchemy.orm import Session
 
+from services.chassis.db.work import Work
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.store import incident_log, incidents
+from services.notify.incidents.store import incidents
+from services.notify.outages import areas, store
+from services.notify.outages.model import Outage
+from services.notify.outages.recording import changing
+from services.notify.outages.rules import Fact
 from services.notify.public_notices import store as public_notices
 
+MAX_CIRCLES = 10
 
-def off_according_to(
-    session: Session, incident: Incident, at: datetime
-) -> Literal["log", "report", "notice"] | None:
-    """Return what says that the water is off, also at a merged incident.
 
-    A logged turn-on overrules the notice, and the reports that came before it.
-    """
-    whole = _with_parts(session, incident)
-    references = [each.reference for each in whole]
-    entry = incident_log.latest_water_entry(session, references)
-    if entry and entry.kind != "turn_on":
-        return "log"
-    current = (each for each in whole if entry is None or each.reported_at > entry.at)
-    if any(each.report.get("water_off") in ("yes", "partly") for each in current):
-        return "report"
-    if entry:
-        return None
-    closures = public_notices.closures_of_incidents(session, incident.utility, at)
-    return "notice" if any(each.incident in references for each in closures) else None
+def with_parts(session: Session, incident: Incident) -> list[Incident]:
+    whole = session.get_one(Incident, incident.part_of) if incident.part_of else incident
+    return [whole, *incidents.parts_of(session, [whole.reference]).get(whole.reference, ())]
+
+
+def outages_of(session: Session, incident: Incident) -> Sequence[Outage]:
+    return store.by_ids(
+        session, [x for row in with_parts(session, incident) for x in row.outage_ids]
+    )
+
+
+def is_off(session: Session, incident: Incident) -> bool:
+    return any(each.phase == "off" for each in outages_of(session, incident))
+
+
+def is_only_announced(session: Session, incident: Incident) -> bool:
+    """Return whether the water is off according to public notices alone."""
+    return {each.source for each in _shut_offs(session, incident)} == {"notice"}
+
+
+def _shut_offs(session: Session, incident: Incident) -> list[Fact]:
+    states = (store.state_of(session, each.id) for each in outages_of(session, incident))
+    return [each.since for each in states if each.since and each.phase == "off"]
+
+
+def is_reported_off(session: Session, incident: Incident) -> bool:
+    """Return whether a reporter says that the water is off, and staff have recorded nothing."""
+    reports = (each.report.get("water_off") for each in with_parts(session, incident))
+    is_known = any(each.phase in ("off", "restored") for each in outages_of(session, incident))
+    return not is_known and not {"yes", "partly"}.isdisjoint(reports)
 
 
 def shut_off_at(session: Session, incident: Incident) -> datetime | None:
-    """Return when the crew shut off the water; None if they have not, or it is on again."""
-    references = [each.reference for each in _with_parts(session, incident)]
-    entry = incident_log.latest_water_entry(session, references)
-    return entry.at if entry and entry.kind == "shut_off" else None
+    """Return when the water was shut off; None unless it is off."""
+    return min((each.at for each in _shut_offs(session, incident)), default=None)
 
 
-def is_logged_off_by_person(session: Session, reference: str) -> bool:
-    """Return whether the log says that the water is off, in an entry that no order wrote."""
-    incident = session.get_one(Incident, reference)
-    whole = session.get_one(Incident, incident.part_of or reference)
-    references = [each.reference for each in _with_parts(session, whole)]
-    entry = incident_log.latest_water_entry(session, references)
-    return bool(entry and entry.kind != "turn_on" and entry.by_name)
+def unannounced(work: Work, incident: Incident) -> list[Outage]:
+    """Return the outages that are off, unless a notice in effect says so of one of them."""
+    off = {x.id: x for x in outages_of(work.session, incident) if x.phase == "off"}
+    holding = public_notices.holding(work.session, incident.utility, work.now) if off else ()
+    is_announced = any(x.outage_id in off and x.kind != "closure_cancelled" for x in holding)
+    return [] if is_announced else list(off.values())
 
 
-def _with_parts(session: Session, incident: Incident) -> list[Incident]:
-    parts = incidents.parts_of(session, [incident.reference])
-    return [incident, *parts.get(incident.reference, ())]
+def area_of(session: Session, outage: Outage, metres: int) -> list[areas.Ring]:
+    """Return a circle around each report of the outage's incidents that has a position."""
+    rows = (
+        x for each in incidents.with_outage(session, outage.id) for x in with_parts(session, each)
+    )
+    points = dict.fromkeys(
+        (x.report["place"].get("lat"), x.report["place"].get("lon")) for x in rows
+    )
+    return [ring for at in points for ring in areas.around(*at, metres)][:MAX_CIRCLES]
+
+
+def add_outage(work: Work, incident: Incident) -> Outage:
+    place = areas.street_of(incident.report["place"].get("address", "")) or incident.reference
+    outage = store.add(work.session, incident.utility, place=place, is_tracked=True)
+    incident.outage_ids = [*incident.outage_ids, outage.id]
+    return outage
+
+
+def record(work: Work, incident: Incident, *, is_on: bool) -> None:
+    """Record a person's step for all of an incident's outages. The caller holds `store.lock`."""
+    own = [x for x in outages_of(work.session, incident) if x.phase != "cancelled"]
+    if is_on:
+        changed = [each for each in own if each.phase != "restored"]
+    else:
+        current = [each for each in own if each.phase != "restored"]
+        changed = [x for x in current or own or [add_outage(work, incident)] if x.phase != "off"]
+    for outage in changed:
+        with changing(work, outage, "incident", incident.reference) as change:
+            change.add_fact("on" if is_on else "off")

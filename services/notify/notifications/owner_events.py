@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from services.cases.contract.events.decisions import DeemedGrantWarned
+from services.cases.contract.events.endings import CaseClosed
 from services.cases.contract.events.owners import OwnerAnswered, OwnerLinkIssued
 from services.cases.contract.types.owners import OwnerNews
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, last_day, show_date
 from services.chassis.messages import is_practice
 from services.chassis.seal import unseal
-from services.notify.delivery import enqueue, links
+from services.notify.delivery import capacities, enqueue, links
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
 from services.notify.delivery.recipients import Recipient
@@ -63,6 +64,12 @@ def _deadline(event: DeemedGrantWarned, language: Language) -> Words:
 
 
 OWNER_NOTIFICATIONS = (
+    Notification(
+        CaseClosed,
+        "repaired_water_off",
+        lambda _event: [capacities.role("zone_operator", "duty_officer")],
+        when=lambda x: bool(x.water_off_after),
+    ),
     Notification(OwnerAnswered, "owner_objected", contact, when=lambda x: x.state == "objected"),
     Notification(
         OwnerAnswered, "owner_objected_staff", handlers, when=lambda x: x.state == "objected"

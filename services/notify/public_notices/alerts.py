@@ -8,25 +8,30 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from functools import partial
 
 from services.chassis.db.work import Work
-from services.chassis.i18n import Language
+from services.chassis.messages import version_of
 from services.chassis.wake import wake
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
-from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.messages.rendering import sms_of
 from services.notify.delivery.recipients import Recipient
 from services.notify.delivery.rules.daytime import Daytime
 from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
-from services.notify.directory.store import uses
-from services.notify.public_notices import areas, store, subscribers
+from services.notify.directory.store import find_utility, uses
+from services.notify.outages import areas
+from services.notify.outages import store as outages
+from services.notify.public_notices import alert_texts, store, subscribers
 from services.notify.public_notices.model import PublicNotice, Subscription
-from services.notify.public_notices.rules import RULES
+from services.notify.public_notices.situation import Situation
 from services.notify.settings import text_hours
 
 AT_ONCE = 20
 """Subscriptions per batch."""
 MAX_QUEUED = 10
+REMEMBERED = 50
+"""The number of outages for which an address's last alert is stored."""
 STUCK_AFTER = timedelta(minutes=5)
 """When an unsent alert stops holding back the next batch, so an SMS outage does not stop mail."""
 URGENT = frozenset({"acute_closure", "boil_water", "flood"})
@@ -39,7 +44,7 @@ def begin(work: Work, notice: PublicNotice) -> None:
     """Start alerting the subscribers of a notice that was just published."""
     notice.alert_at, notice.alerted_upto = work.now, ""
     if notice.follows:
-        subscribers.expire_alerts(work.session, notice.follows, work.now)
+        subscribers.expire_alerts(work.session, notice, notice.follows, work.now)
     work.after_commit.append(lambda: wake("alert_subscribers", 1))
 
 
@@ -52,7 +57,7 @@ def send_some(work: Work, notice: PublicNotice) -> None:
     else:
         rings, after = _reach(work, notice), notice.alerted_upto or ""
         batch = subscribers.near(work.session, notice.utility, rings, after, AT_ONCE)
-        _queue(work, notice, _concerned(work, notice, rings, batch))
+        _queue(Situation(work, notice), batch)
         if len(batch) == AT_ONCE:
             notice.alert_at, notice.alerted_upto = work.now, batch[-1].subscription_id
         else:
@@ -62,34 +67,24 @@ def send_some(work: Work, notice: PublicNotice) -> None:
 def catch_up(work: Work, subscription: Subscription) -> None:
     """Send a new subscriber the ongoing and coming disruptions at the address."""
     for notice in store.holding(work.session, subscription.utility, work.now):
-        is_inside = areas.covers(notice.shapes, subscription.lat, subscription.lon)
-        if is_inside and not RULES[notice.kind].ends_matter:
-            _queue(work, notice, [subscription])
+        _queue(Situation(work, notice), [subscription])
 
 
 def count(work: Work, notice: PublicNotice) -> int:
-    """Return the number of recipients that a notice would be sent to."""
-    rings = _reach(work, notice)
-    near = subscribers.near(work.session, notice.utility, rings)
-    return len({each.recipient_key for each in _concerned(work, notice, rings, near)})
+    """Return the number of recipients who have an address where the notice applies."""
+    state = outages.state_of(work.session, notice.outage_id)
+    rings, ended = notice.shapes or state.shapes, [x for each in state.ended for x in each.shapes]
+    near = subscribers.near(work.session, notice.utility, _reach(work, notice))
+    inside = (x for x in near if areas.covers(rings, x.lat, x.lon))
+    return len({x.recipient_key for x in inside if not areas.covers(ended, x.lat, x.lon)})
 
 
-def _concerned(
-    work: Work, notice: PublicNotice, rings: list[areas.Ring], near: Sequence[Subscription]
-) -> list[Subscription]:
-    """Return the subscriptions in the area. The water is not back where another closure lasts.
-
-    A closure that is only planned excludes nobody, since it may never get a "water is back".
-    """
-    is_back = notice.kind == "water_back"
-    others = store.other_closures(work.session, notice, work.now) if is_back else []
-    still_off = [ring for each in others if each.kind == "acute_closure" for ring in each.shapes]
-    return [
-        each
-        for each in near
-        if areas.covers(rings, each.lat, each.lon)
-        and not areas.covers(still_off, each.lat, each.lon)
-    ]
+def preview(work: Work, draft: PublicNotice) -> str:
+    """Return the SMS of a draft, in bokmål."""
+    utility = find_utility(work.session, draft.utility)
+    values = alert_texts.of_notice(draft).values("nb", is_sms=True)
+    own = {"utility": utility.short_name if utility else "", "stop_link": "…"}
+    return sms_of(subscribers.ALERT, "nb", values | own)
 
 
 def _reach(work: Work, notice: PublicNotice) -> list[areas.Ring]:
@@ -109,32 +104,25 @@ def _wait_until(notice: PublicNotice, now: datetime) -> datetime | None:
     return None if notice.starts_at and notice.starts_at < morning + TIME_TO_PREPARE else morning
 
 
-def _queue(work: Work, notice: PublicNotice, to: Sequence[Subscription]) -> None:
-    """Queue one message per recipient, however many of their addresses are in the area."""
-
-    def values(language: Language) -> dict[str, str]:
-        title = notice.title[language]
-        return {
-            "title": word("public_notice.corrected", language, title=title)
-            if notice.correction
-            else title,
-            "lead": notice.lead[language],
-            "advice": notice.advice[language],
-            "note": notice.note.get(language) or notice.note.get("nb", ""),
-            "link": links.contractor(f"/driftsmeldinger/{notice.notice_id}"),
-        }
-
+def _queue(situation: Situation, near: Sequence[Subscription]) -> None:
+    """Queue what is new at each address. A recipient gets the same text only once."""
+    work, notice = situation.work, situation.notice
     latest = work.now + DEFAULT_LIFETIME
-    queue_message(
-        work,
-        subscribers.ALERT,
-        [_addressed(each) for each in to],
-        values,
-        about=notice.notice_id,
-        others_follow=True,
-        expires_at=min(notice.shown_until or latest, latest),
-        utility=notice.utility,
-    )
+    for to in near:
+        if (alert := alert_texts.for_address(situation, to)) is None:
+            continue
+        newest = sorted(to.last_sent.items())[-REMEMBERED:]
+        to.last_sent = {**dict(newest), notice.outage_id or "": alert.mark}
+        queue_message(
+            work,
+            subscribers.ALERT,
+            [_addressed(to)],
+            partial(alert.values, is_sms=bool(to.mobile)),
+            about=f"{notice.notice_id}:{version_of(alert.title)}",
+            others_follow=True,
+            expires_at=min(notice.shown_until or latest, latest),
+            utility=notice.utility,
+        )
 
 
 def _addressed(row: Subscription) -> Recipient:

@@ -11,6 +11,7 @@ from typing import Literal
 
 from sqlalchemy.orm import Session
 
+from services.cases.contract.events.reference_data import DecidingAloneChanged
 from services.chassis.db.work import Work
 from services.notify.contract.references import NOTICE
 from services.notify.contract.roles import NOTICE_AUTHORS
@@ -20,7 +21,7 @@ from services.notify.delivery.enqueue import queue_message, send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.on_call.store import roster
-from services.notify.public_notices.model import PublicNotice
+from services.notify.public_notices.model import Office, PublicNotice
 
 CALL_AFTER = timedelta(minutes=5)
 """The delay before the first reminder call, and between calls."""
@@ -92,3 +93,15 @@ def call_next_approver(work: Work, draft: PublicNotice) -> bool:
 
 def _link(draft: PublicNotice) -> str:
     return links.operator(f"/driftsmeldinger/{draft.notice_id}")
+
+
+def decides_alone(session: Session, utility: str) -> bool:
+    """Return whether the utility lets one person decide cases, and so release an advisory."""
+    office = session.get(Office, utility)
+    return office is not None and office.decides_alone
+
+
+def on_deciding_alone_changed(event: DecidingAloneChanged, work: Work) -> None:
+    revision = work.cause.sequence if work.cause else 0
+    office = {"utility": event.utility, "revision": revision, "decides_alone": event.is_allowed}
+    contacts.upsert(work.session, Office, office)

@@ -1,15 +1,15 @@
-"""Tables of public notices, the shut-offs that they follow, and their subscribers."""
+"""Tables of public notices, and their subscribers."""
 
 from __future__ import annotations
 
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Double, Index, Text, text
+from sqlalchemy import BigInteger, Double, Index, Text, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
-from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.contract.types.public_notices import Extent, PublicNoticeKind
 from services.notify.directory.base import Base
 
 
@@ -63,29 +63,19 @@ class PublicNotice(Base):
     created_at: Mapped[datetime]
     order_id: Mapped[str | None]
     """The shut-off order that the first notice was drafted from."""
+    outage_id: Mapped[str | None]
+    """Set when it is published, unless it was drafted from an outage."""
+    extent: Mapped[Extent | None] = mapped_column(Text)
+    postponed: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether a cancellation says that a new time will follow."""
     alert_at: Mapped[datetime | None]
     """When the next subscribers are due to be alerted; None when all have been."""
     alerted_upto: Mapped[str | None]
     """The id of the last subscription that was processed."""
 
-
-class ShutOff(Base):
-    """The latest known state of a shut-off order, copied from the events of cases."""
-
-    __tablename__ = "shut_off"
-
-    order_id: Mapped[str] = mapped_column(primary_key=True)
-    utility: Mapped[str]
-    revision: Mapped[int]
-    """The case's revision."""
-    phase: Mapped[str]
-    starts_at: Mapped[datetime | None]
-    ends_at: Mapped[datetime | None]
-    """The order's times as last applied. A notice differs from them where staff have edited it."""
-    matter: Mapped[str | None]
-    """The id of the first notice, which may be a draft or have been discarded."""
-    to_firms: Mapped[bool]
-    """Whether staff chose to mail the notice to firms; automatic updates do the same."""
+    @property
+    def is_partial(self) -> bool:
+        return self.extent == "part"
 
 
 class Subscription(Base):
@@ -112,3 +102,15 @@ class Subscription(Base):
     wrong_codes: Mapped[int]
     asked_at: Mapped[datetime]
     confirmed_at: Mapped[datetime | None]
+    last_sent: Mapped[dict[str, Any]] = mapped_column(default=dict, server_default="{}")
+    """By outage id, what the address was last sent; see `alert_texts.Alert.mark`."""
+
+
+class Office(Base):
+    """Whether a utility lets one person decide, from the events of cases."""
+
+    __tablename__ = "office"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    revision: Mapped[int] = mapped_column(BigInteger)
+    decides_alone: Mapped[bool]

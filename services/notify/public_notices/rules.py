@@ -8,7 +8,8 @@ from datetime import datetime, timedelta
 from typing import Literal
 
 from services.chassis.messages import FieldError, InvalidRequest
-from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.contract.types.public_notices import OutageKind, PublicNoticeKind
+from services.notify.outages.rules import FactKind
 
 FINAL_NOTICE_SHOWN = timedelta(days=1)
 """How long a notice that announces the end of a disruption stays on the front page."""
@@ -28,19 +29,26 @@ class Rule:
     end: Literal["given", "if_known", "none"] = "none"
     ends_matter: bool = False
     two_persons: bool = False
+    outage: OutageKind = "closure"
+    fact: FactKind = "off"
+    """What publishing it records about its outage."""
 
 
 RULES: Mapping[PublicNoticeKind, Rule] = {
-    "planned_closure": Rule(start="given", end="given"),
+    "planned_closure": Rule(start="given", end="given", fact="planned"),
     "acute_closure": Rule(start="now", end="if_known"),
-    "changed_time": Rule(follows=_CLOSURES, start="given", end="given"),
-    "closure_cancelled": Rule(follows=PLANNED, ends_matter=True),
-    "water_back": Rule(follows=_CLOSURES, ends_matter=True),
-    "boil_water": Rule(start="now", two_persons=True),
+    "changed_time": Rule(follows=_CLOSURES, start="given", end="given", fact="planned"),
+    "closure_cancelled": Rule(follows=PLANNED, ends_matter=True, fact="undone"),
+    "water_back": Rule(follows=_CLOSURES, ends_matter=True, fact="on"),
+    "boil_water": Rule(start="now", two_persons=True, outage="advisory"),
     "boil_water_lifted": Rule(
-        follows=frozenset({"boil_water"}), ends_matter=True, two_persons=True
+        follows=frozenset({"boil_water"}),
+        ends_matter=True,
+        two_persons=True,
+        outage="advisory",
+        fact="on",
     ),
-    "flood": Rule(start="now", end="given"),
+    "flood": Rule(start="now", end="given", outage="flood"),
 }
 
 

@@ -8,11 +8,8 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, and_, func, literal, or_, select, tuple_
 from sqlalchemy.orm import Session
 
-from services.chassis.clock import OSLO
-from services.chassis.norway import end_of_day
 from services.notify.contract.types.public_notices import WhichNotices
-from services.notify.public_notices.model import PublicNotice, ShutOff
-from services.notify.public_notices.rules import PLANNED
+from services.notify.public_notices.model import PublicNotice
 
 Found = tuple[PublicNotice, bool]
 _IS_PUBLIC = PublicNotice.published_at.is_not(None)
@@ -72,17 +69,6 @@ def about_incidents(session: Session, references: Sequence[str], at: datetime) -
     return [(row[0], row[1]) for row in session.execute(newest)]
 
 
-def closures_of_incidents(session: Session, utility: str, at: datetime) -> Sequence[PublicNotice]:
-    """Return the incidents' notices that are in effect and say that the water is off."""
-    found = select(PublicNotice).where(
-        PublicNotice.utility == utility,
-        PublicNotice.incident.is_not(None),
-        PublicNotice.kind == "acute_closure",
-        _holds(at),
-    )
-    return session.scalars(found).all()
-
-
 def unreleased(session: Session, kinds: Collection[str], before: datetime) -> list[PublicNotice]:
     """Lock and return the drafts of these kinds that were last edited before `before`."""
     waiting = select(PublicNotice).where(
@@ -91,32 +77,10 @@ def unreleased(session: Session, kinds: Collection[str], before: datetime) -> li
     return list(session.scalars(waiting.with_for_update(skip_locked=True)))
 
 
-def areas_to_boil(session: Session, utility: str, at: datetime) -> list[str]:
-    """Return the areas that have a boil-water notice in effect, oldest first."""
-    holding = PublicNotice.kind == "boil_water", PublicNotice.utility == utility, _holds(at)
-    return list(
-        session.scalars(
-            select(PublicNotice.area).where(*holding).order_by(PublicNotice.published_at)
-        )
-    )
-
-
 def _holds(at: datetime) -> ColumnElement[bool]:
     """Return the SQL condition for notices that are in effect at `at`."""
     until = PublicNotice.shown_until
     return and_(_IS_LATEST, or_(until.is_(None), until > at))
-
-
-def lock_publishing(session: Session, utility: str) -> None:
-    """Serialise a utility's publications with the updates from its orders. Lock this first."""
-    key = func.hashtextextended(f"public-notices:{utility}", 0)
-    session.execute(select(func.pg_advisory_xact_lock(key)))
-
-
-def shut_off(session: Session, utility: str, order_id: str | None) -> ShutOff | None:
-    """Return the stored state of one of the utility's shut-off orders, or None."""
-    found = session.get(ShutOff, order_id) if order_id else None
-    return found if found is not None and found.utility == utility else None
 
 
 def current_id(session: Session, matter: str | None) -> str | None:
@@ -130,18 +94,6 @@ def holding(session: Session, utility: str, at: datetime) -> Sequence[PublicNoti
     """Return the utility's notices that are in effect."""
     found = select(PublicNotice).where(PublicNotice.utility == utility, _holds(at))
     return session.scalars(found.order_by(PublicNotice.notice_id)).all()
-
-
-def other_closures(session: Session, notice: PublicNotice, at: datetime) -> list[PublicNotice]:
-    """Return the notices of other disruptions that say that the water is off now."""
-    current = holding(session, notice.utility, at)
-    return [x for x in current if _says_off(x, at) and x.matter != notice.matter]
-
-
-def _says_off(notice: PublicNotice, at: datetime) -> bool:
-    if notice.kind in PLANNED and (start := notice.starts_at):
-        return start <= at < (notice.ends_at or end_of_day(start.astimezone(OSLO).date()))
-    return notice.kind == "acute_closure"
 
 
 def lock_to_alert(session: Session, at: datetime, first: Collection[str]) -> PublicNotice | None:

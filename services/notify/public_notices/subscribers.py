@@ -10,8 +10,10 @@ from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash, same
 from services.notify.delivery.model.deliveries import Attempt, Delivery
-from services.notify.public_notices.areas import Ring
-from services.notify.public_notices.model import Subscription
+from services.notify.directory.model import Utility
+from services.notify.outages.areas import Ring
+from services.notify.public_notices.alert_texts import UNKNOWN
+from services.notify.public_notices.model import PublicNotice, Subscription
 
 ALERT, CODE, LINK = "public_notice_alert", "public_notice_code", "public_notice_link"
 """The keys of the messages to subscribers."""
@@ -66,7 +68,7 @@ def near(
         Subscription.subscription_id > after,
     )
     found = found.order_by(Subscription.subscription_id)
-    return session.scalars(found.limit(limit).with_for_update(read=True) if limit else found).all()
+    return session.scalars(found.limit(limit).with_for_update() if limit else found).all()
 
 
 def count_queued_alerts(session: Session, since: datetime) -> int:
@@ -81,13 +83,28 @@ def count_queued_alerts(session: Session, since: datetime) -> int:
     return session.scalar(queued) or 0
 
 
-def expire_alerts(session: Session, notice_id: str, at: datetime) -> None:
-    """Expire a notice's unsent alerts, so that none arrives after the notice that replaced it."""
-    session.execute(
+def expire_alerts(session: Session, notice: PublicNotice, replaced: str, at: datetime) -> None:
+    """Expire the unsent alerts of a `replaced` notice. Their recipients get the new one."""
+    unsent = session.scalars(
         update(Delivery)
-        .where(Delivery.cause == f"{ALERT}:{notice_id}", Delivery.state == "waiting")
+        .where(
+            Delivery.execute_after.is_not(None),
+            Delivery.cause.startswith(f"{ALERT}:{replaced}"),
+            Delivery.state == "waiting",
+        )
         .values(state="expired", problem="superseded", execute_after=None, updated_at=at)
+        .returning(Delivery.recipient)
     )
+    for recipient in unsent.all():
+        for each in lock_all(session, key_of(notice.utility, recipient)):
+            if notice.outage_id in each.last_sent:
+                each.last_sent = {**each.last_sent, notice.outage_id: UNKNOWN}
+
+
+def lock_by_mobile(session: Session, mobile: str) -> list[Sequence[Subscription]]:
+    """Lock and return a number's subscriptions at each utility where it has any."""
+    keys = [key_of(each, mobile) for each in session.scalars(select(Utility.utility))]
+    return [own for key in sorted(keys) if (own := lock_all(session, key))]
 
 
 def erase(session: Session, rows: Sequence[Subscription]) -> None:

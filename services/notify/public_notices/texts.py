@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -27,16 +26,13 @@ def write(
     starts_at: datetime | None,
     ends_at: datetime | None,
     *,
-    boiling: Sequence[str] = (),
-    still_off: Sequence[str] = (),
     called_off: datetime | None = None,
     postponed: bool = False,
 ) -> Words:
     """Generate a notice's text, excluding the author's own note.
 
-    The lead also names the areas where water must still be boiled (`boiling`) or is `still_off`,
-    and the start of a shut-off that is `called_off`. `postponed` words a cancellation as one that a
-    new time will follow.
+    The lead also names the start of a shut-off that is `called_off`. `postponed` words a
+    cancellation as one that a new time will follow.
     """
     values = {
         language: {
@@ -56,23 +52,12 @@ def write(
     for each in LANGUAGES:
         if called_off:
             lead[each] += " " + word("public_notice.concerns", each, starts=_when(called_off, each))
-        lead[each] += _except(still_off, each)
-        if boiling:
-            lead[each] += " " + word("public_notice.still_boil", each, areas=", ".join(boiling))
     return Words(title=say("title"), lead=lead, advice=say("advice"))
 
 
-def with_retraction(lead: dict[str, str], still_off: Sequence[str]) -> dict[str, str]:
+def with_retraction(lead: dict[str, str]) -> dict[str, str]:
     """Begin a lead by saying that the water was not shut off, as the previous notice claimed."""
-    return {
-        each: f"{word('public_notice.retracted', each)}{_except(still_off, each)} {lead[each]}"
-        for each in LANGUAGES
-    }
-
-
-def _except(still_off: Sequence[str], language: str) -> str:
-    areas = ", ".join(still_off)
-    return areas and " " + word("public_notice.still_off", language, areas=areas)
+    return {each: f"{word('public_notice.retracted', each)} {lead[each]}" for each in LANGUAGES}
 
 
 def _when(instant: datetime | None, language: Language) -> str:

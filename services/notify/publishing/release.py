@@ -1,73 +1,84 @@
-"""Publish a notice on every channel, whether staff released it or an order caused it."""
+"""Publish a notice on every channel, whether staff released it or a fact caused it."""
 
 from __future__ import annotations
 
 from services.chassis.db.work import Work
+from services.chassis.ids import new_id
 from services.notify.contract.events.public_notices import PublicNoticePublished
 from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.recipients import Recipient
 from services.notify.directory import store as contacts
 from services.notify.incidents.locked_incident import write_log
-from services.notify.public_notices import alerts, areas, store
+from services.notify.outages.model import Outage
+from services.notify.public_notices import alerts, store, subscribers
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import PLANNED, shown_until
-from services.notify.public_notices.texts import Words, write
+from services.notify.public_notices.situation import Situation
+from services.notify.public_notices.texts import write
 from services.notify.settings import notice_lists
 
 
-def release(
-    work: Work, notice: PublicNotice, before: PublicNotice | None, *, to_firms: bool
-) -> None:
-    """Publish a notice that supersedes `before`; mail it, and start alerting its subscribers."""
+def release(work: Work, notice: PublicNotice, before: PublicNotice | None, outage: Outage) -> None:
+    """Publish a notice that supersedes `before`; mail it, and start alerting its subscribers.
+
+    The ending of a part is superseded at once by a copy of `before`, which stays in effect.
+    """
     if before:
         before.followed_at = work.now
-    notice.published_at = work.now
-    # An order or an incident records when the water is on, so the expected time ends nothing.
-    is_tracked = notice.kind == "acute_closure" and (notice.order_id or notice.incident)
+    notice.published_at, notice.outage_id = work.now, outage.id
+    is_tracked = notice.kind == "acute_closure" and outage.is_tracked
     notice.shown_until = None if is_tracked else shown_until(notice.kind, notice.ends_at, work.now)
-    _send_by_mail(work, notice, to_firms=to_firms)
-    alerts.begin(work, notice)
+    lead = Situation(work, notice).lead
     if notice.incident:
         title, by = notice.title["nb"], work.actor.name if work.actor.user_id else ""
         write_log(work, notice.incident, "tell_public", by=by, at=work.now, text=title)
     content = {name: getattr(notice, name) for name in PublicNoticePublished.model_fields}
-    work.emit(PublicNoticePublished(**content))
+    work.emit(PublicNoticePublished(**content | {"lead": lead}))
+    if before and notice.is_partial:
+        subscribers.expire_alerts(work.session, notice, before.notice_id, work.now)
+        release(work, _repeated(work, before, notice), notice, outage)
+    else:
+        _send_by_mail(work, notice, lead, to_firms=outage.to_firms)
+        alerts.begin(work, notice)
 
 
-def words_for(work: Work, notice: PublicNotice, *, postponed: bool = False) -> Words:
-    """Generate the text of an unpublished notice from its kind, area and times.
+def _repeated(work: Work, notice: PublicNotice, ending: PublicNotice) -> PublicNotice:
+    """Add a copy of the notice that follows the ending of a part."""
+    copied = ("utility", "matter", "kind", "area", "shapes", "starts_at", "ends_at", "order_id")
+    texts = ("title", "lead", "note", "advice", "incident", "written_by", "writer_id")
+    copy = PublicNotice(
+        **{name: getattr(notice, name) for name in (*copied, *texts)},
+        notice_id=new_id(),
+        follows=ending.notice_id,
+        correction=False,
+        revision=1,
+        released_by=ending.released_by,
+        written_at=work.now,
+        created_at=work.now,
+    )
+    work.session.add(copy)
+    return copy
 
-    A cancellation names the shut-off's start. "The water is back" names the areas where it must be
-    boiled, and those nearby where it is still off.
+
+def write_text(work: Work, notice: PublicNotice) -> None:
+    """Generate a draft's text from its kind, area and times. The revision voids an open preview.
+
+    A cancellation names the shut-off's start.
     """
-    session, content = work.session, (notice.kind, notice.area, notice.starts_at, notice.ends_at)
-    if notice.kind not in {"closure_cancelled", "water_back"}:
-        return write(*content)
-    earlier = [x for x, _ in store.published_of(session, notice.utility, notice.matter, work.now)]
+    start = None
     if notice.kind == "closure_cancelled":
-        start = next((each.starts_at for each in earlier if each.kind in PLANNED), None)
-        corrected = (x for x in earlier if notice.correction and x.notice_id == notice.follows)
-        postponed = postponed or any(map(is_postponement, corrected))
-        return write(*content, called_off=start, postponed=postponed)
-    boiling = store.areas_to_boil(session, notice.utility, work.now)
-    return write(*content, boiling=boiling, still_off=areas_still_off(work, notice, earlier))
+        earlier = store.published_of(work.session, notice.utility, notice.matter, work.now)
+        start = next((each.starts_at for each, _ in earlier if each.kind in PLANNED), None)
+    content = notice.kind, notice.area, notice.starts_at, notice.ends_at
+    words = write(*content, called_off=start, postponed=bool(notice.postponed))
+    notice.title, notice.lead, notice.advice = words.title, words.lead, words.advice
+    notice.revision, notice.written_at = notice.revision + 1, work.now
 
 
-def areas_still_off(work: Work, notice: PublicNotice, earlier: list[PublicNotice]) -> list[str]:
-    """Return the areas of the other closures that overlap a notice or its `earlier` versions."""
-    shapes = [ring for each in (notice, *earlier) for ring in each.shapes]
-    others = store.other_closures(work.session, notice, work.now)
-    near = (x for x in others if x.area == notice.area or areas.overlap(x.shapes, shapes))
-    return sorted({each.area for each in near})
-
-
-def is_postponement(notice: PublicNotice) -> bool:
-    """Return whether a new time will follow. Only its text tells this from a cancellation."""
-    return notice.title == write(notice.kind, notice.area, None, None, postponed=True).title
-
-
-def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
+def _send_by_mail(
+    work: Work, notice: PublicNotice, lead: dict[str, str], *, to_firms: bool
+) -> None:
     """Mail the notice to the utility's external mailing lists and, optionally, its approved
     firms.
     """
@@ -80,7 +91,7 @@ def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
         [*lists, *map(capacities.firm, firms)],
         lambda language: {
             "title": notice.title[language],
-            "lead": notice.lead[language],
+            "lead": lead[language],
             "advice": notice.advice[language],
             "note": notice.note.get(language) or notice.note.get("nb", ""),
             "link": links.contractor(f"/driftsmeldinger/{notice.notice_id}"),

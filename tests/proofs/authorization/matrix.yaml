@@ -1460,6 +1460,7 @@
   else: 403
   routes:
     GET /api/v1/operator/public-notices:
+    GET /api/v1/operator/outages:
     GET /api/v1/operator/orders/{order_id}/public-notice:
     POST /api/v1/operator/public-notices: {body: {kind: boil_water, area: Grensegata}}
     GET /driftsmeldinger:
@@ -1472,6 +1473,7 @@
   404: [neighbour]
   else: 403
   routes:
+    POST /api/v1/operator/incidents/{reference}/public-notice:
     PUT /api/v1/operator/public-notices/{notice_id}: {body: {kind: boil_water, area: Grensegata}}
     POST /api/v1/operator/public-notices/{notice_id}/publish: {body: {revision: 0}}
     DELETE /api/v1/operator/public-notices/{notice_id}: {last: true}
@@ -1735,6 +1737,8 @@
     POST /api/v1/operator/incidents/{reference}/actions/resolve-source: {body: {note: Ferdig}}
     POST /hendelser/{reference}/{move}: {with: {move: kvitter}, form: {}}
     POST /hendelser/{reference}/bilder: {form: {}}
+    POST /hendelser/{reference}/samle: {form: {}}
+    POST /hendelser/{reference}/varsle: {form: {}}
     POST /hendelser/{reference}/opplysninger: {form: {seen: "", severity: "2"}}
     POST /hendelser/{reference}/lukk: {form: {note: Ferdig}}
     POST /hendelser/{reference}/lukk-alle: {form: {note: Ferdig, only: "{reference}"}}

@@ -281,6 +281,7 @@ class Office:
         own = {
             "caseworker_replaced": {"caseworker": _ref(self.colleague)},
             "caseworker_chosen": {"former": None},
+            "repaired_water_off": {"water_off_after": "A-222222"},
             "decision_proposed": {"proposed_by": {"person_id": "other", "name": "Annen"}},
             "case_attached": {"former": NO_FIRM.model_dump()},
         }.get(rule.message, {})

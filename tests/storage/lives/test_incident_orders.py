@@ -112,8 +112,7 @@ def test_no_change_of_the_order_retracts_a_notice_against_the_officers_own_step(
     assert (leak.do(GetIncident).is_water_off, leak.notice.kind) == (True, "acute_closure")
     leak.do(ResolveIncident, note="Ferdig", water="on")
 
-    [listed] = leak.call(ListWaterLeftOff()).items
-    assert listed.outdated_notice == leak.notice.notice_id
+    assert (leak.listed, leak.notice.kind) == ([0, 0], "water_back")
 
 
 @pytest.mark.parametrize("first", ["shut_off", "start_repair"])
@@ -191,13 +190,6 @@ def test_the_shut_off_links_to_the_turn_on_that_the_incident_added(life, leak):
     assert life.call("b", own).items == []
 
 
-def test_the_order_warns_of_a_notice_that_is_ahead_of_it(life):
-    leak, warning = Leak(life, is_done=False), "Stengingen er ikke meldt utført"
-    assert warning in life.town.shown(f"/bestillinger/{leak.off}")
-    leak.call(CompleteOrder(order_id=leak.off))
-    assert warning not in life.town.shown(f"/bestillinger/{leak.off}")
-
-
 def test_a_second_shut_off_is_not_called_a_mistake(life, leak):
     for step in ("turn_on", "shut_off"):
         leak.do(RecordStep, step=step)
@@ -237,3 +229,22 @@ def test_the_log_retains_everything_that_a_correction_replaces(life):
     [text] = [each.text for each in log if each.kind == "write_down"]
     for old in ("Kaien 2", "60.35", "trafikk", "delvis stengt", "Kari Først", "90 00 00 77"):
         assert old in text
+
+
+def test_a_notice_that_is_ahead_of_its_order_completes_it_and_still_lets_a_crew_be_logged(life):
+    leak = Leak(life, is_done=False)
+    assert leak.call(GetOrder(order_id=leak.off)).status == "done"
+    assert leak.do(RecordStep, step="arrive").state == "water_off"
+
+
+@pytest.mark.parametrize("is_off", [True, False])
+def test_a_repair_order_shows_that_the_water_is_off_and_its_fulfilment_is_mailed(life, is_off):
+    on = {"reference": reported(life)}
+    life.call("staff", RecordStep(**on, step="shut_off"))
+    life.call("staff", ResolveIncident(**on, note="Privat", water="stays_off" if is_off else "on"))
+    order = life.others.order_repair(life.others.give_notice(incident=on["reference"]).case_id)
+    shown = life.town.shown(f"/saker/{order.case_id}")
+    assert ("Vannet er stengt til feilen er utbedret" in shown) is is_off
+    life.others.report_repair(order.case_id)
+    mails = life.town.portal.sql("notify", "SELECT message FROM delivery")
+    assert (("repaired_water_off",) in mails) is is_off

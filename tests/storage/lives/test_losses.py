@@ -88,7 +88,7 @@ AUDIENCES = {
         notice_waits opinion_answered order_cancelled order_changed order_placed
         owner_objected_staff part_delivered_anew proposal_declined supplement_sent takeover_agreed
         test_alarm time_request_ended time_requested turn_on_cancelled webhook_expiring_staff
-        webhook_secret_issued_staff webhook_stopped_staff""",
+        webhook_secret_issued_staff webhook_stopped_staff repaired_water_off""",
     # A colleague, whoever else has lost a right.
     "colleague": "incident_handed_on test_alarm_untaken test_call text_answer",
     # A colleague, because of the loss.

@@ -85,21 +85,6 @@ def test_a_program_may_close_an_incident_whose_report_says_that_the_water_is_off
     assert life.call("staff", closing).state == "resolved"
 
 
-def test_the_place_stays_listed_until_its_notice_says_that_the_water_is_back(life):
-    reference = reported(life)
-    notice = announced(life, reference)
-    life.call("staff", ResolveIncident(reference=reference, water="stays_off", note="Stengt"))
-    reminder = "Meld at vannet er tilbake"
-    assert reminder not in life.town.shown(f"/hendelser?lukket={reference}")
-    life.town.post(f"/vannet-er-pa/{reference}", {})
-    assert all(reminder in life.town.shown(path) for path in ("/hendelser", "/dagens-jobber"))
-    assert "/tavle" not in listing(life)
-
-    back = WritePublicNotice(kind="water_back", area="Havna", follows=notice.notice_id)
-    publish(life, life.call("staff", back))
-    assert listing(life) == []
-
-
 def test_an_incidents_notice_starts_when_the_water_was_shut_off(life):
     reference = reported(life)
     life.call("staff", RecordStep(reference=reference, step="shut_off"))
@@ -123,11 +108,18 @@ def test_a_reports_claim_that_the_water_is_off_is_not_shown_once_it_is_on(life):
         assert not re.search("Vannet er stengt[.,]", life.town.shown(path))
 
 
-@pytest.mark.parametrize("is_logged", [True, False])
-def test_merging_retains_that_the_water_is_off_again(life, is_logged):
-    first, second = turned_on_again(life), reported(life, "no" if is_logged else "yes")
-    if is_logged:
-        life.call("staff", RecordStep(reference=second, step="shut_off"))
+def test_a_reporters_dry_tap_is_no_shut_off(life):
+    first, second = reported(life), reported(life, "yes")
+    life.call("staff", JoinIncidents(reference=second, into=first))
+
+    assert not life.call("staff", GetIncident(reference=first)).is_water_off
+    assert "Vannet er stengt." not in life.town.shown("/hendelser")
+    assert "Innmelderen sier at vannet er stengt." in life.town.shown("/hendelser")
+
+
+def test_merging_retains_that_the_water_is_off_again(life):
+    first, second = turned_on_again(life), reported(life)
+    life.call("staff", RecordStep(reference=second, step="shut_off"))
 
     assert life.call("staff", JoinIncidents(reference=second, into=first)).state == "water_off"
     assert life.call("staff", GetIncident(reference=first)).is_water_off

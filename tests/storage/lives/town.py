@@ -141,7 +141,7 @@ class Town:
     def shown(self, path, who="staff"):
         """Return a page's text on one line, without its markup."""
         page = self.get(who, path)
-        assert page.status_code == 200
+        assert page.status_code == 200, path
         return " ".join(unescape(re.sub("<[^>]*>", " ", page.text)).split())
 
     def settle(self):

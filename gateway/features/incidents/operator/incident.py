@@ -7,7 +7,7 @@ from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
-from gateway.features.incidents.nearby import surroundings
+from gateway.features.incidents.nearby import locate, surroundings
 from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, access_to
@@ -25,6 +25,7 @@ from services.notify.contract.operations.handling import (
 )
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.operations.public_notices import DraftIncidentNotice
 from services.notify.contract.operations.taking import (
     AcknowledgeIncident,
     AskColleague,
@@ -128,6 +129,27 @@ async def add_photo(request: Request, caller: Duty, reference: str) -> Response:
     caller = with_idempotency_key(caller, await read_form(request))
     await upload_photo(request, caller, incident)
     return redirect(f"/hendelser/{reference}")
+
+
+@router.post("/hendelser/{reference}/samle")
+@on_refusal(show_incident)
+async def join_nearby(request: Request, caller: Duty, reference: str) -> Response:
+    """Merge the ticked reports into the incident."""
+    first, *also = (await read_form(request)).all("nearby") or [reference]
+    await submit(request, caller, JoinIncidents, reference=first, also=also, into=reference)
+    return redirect(f"/hendelser/{reference}")
+
+
+@router.post("/hendelser/{reference}/varsle")
+@on_refusal(show_incident)
+async def warn_residents(request: Request, caller: Duty, reference: str) -> Response:
+    """Draft the notice that the water is off, and show it for publishing."""
+    at = await locate(request, caller, await caller.call(GetIncident(reference=reference)))
+    position = {"lat": at.lat, "lon": at.lon} if at else None
+    draft = await submit(
+        request, caller, DraftIncidentNotice, reference=reference, position=position
+    )
+    return redirect(f"/driftsmeldinger/{draft.notice_id}")
 
 
 @router.post("/hendelser/{reference}/{move}")

@@ -16,7 +16,7 @@ from gateway.ui.water_left_off import places_left_off
 from services.notify.contract.operations.closing import ResolveSource
 from services.notify.contract.operations.incidents import ListIncidents
 from services.notify.contract.operations.logbook import CountIncidents
-from services.notify.contract.operations.public_notices import ListPublicNotices
+from services.notify.contract.operations.public_notices import ListOutages, ListPublicNotices
 from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
 from services.notify.contract.operations.water_left_off import RecordWaterOn
 from services.notify.contract.references import is_reference
@@ -33,8 +33,10 @@ async def show_incidents(
 ) -> Response:
     """List incidents, by default the open ones. `lukket` names one just closed, to offer undo."""
     found = await caller.call(ListIncidents(open_only=vis != "alle"))
+    outages = await or_none(caller.call(ListOutages()))
     values: dict[str, Any] = {
         "rows": found.items,
+        "outages": outages.items if outages else [],
         "left_off": await places_left_off(caller),
         "vis": "alle" if vis == "alle" else "apne",
         "on_duty": caller.actor.has("duty_officer"),

@@ -25,6 +25,9 @@ field:
   date_in_the_past: The date must be today or later.
   ends_too_early: The end must be after the start and in the future.
   already_announced: "The incident already has such a notice ({area}). If this is the same area, correct that one instead."
+  drawn_as_part: You have drawn only a part of the area. Choose “No, only a part”, or remove the drawing.
+  draw_the_part: Draw only the part of the area that this applies to.
+  name_the_part: Name the part of the area that this applies to.
   over_a_year_ahead: That is more than a year ahead. Check the year.
   instant_passed: Choose a time in the future, or leave the field empty.
   answered_meanwhile: A colleague has already answered this item. Read their answer, and submit again if you want to replace it.

@@ -25,6 +25,9 @@ field:
   date_in_the_past: Datoen må være i dag eller senere.
   ends_too_early: Slutten må komme etter starten, og være fram i tid.
   already_announced: "Hendelsen har allerede en slik melding ({area}). Gjelder dette samme område, bør du rette den i stedet."
+  drawn_as_part: Du har tegnet bare en del av området. Velg «Nei, bare en del», eller fjern tegningen.
+  draw_the_part: Tegn bare den delen av området som det gjelder.
+  name_the_part: Skriv hvilken del av området det gjelder.
   over_a_year_ahead: Tidspunktet er mer enn ett år fram i tid. Sjekk årstallet.
   instant_passed: Velg et tidspunkt fram i tid, eller la feltet stå tomt.
   answered_meanwhile: En kollega har svart på punktet. Les svaret, og send på nytt hvis ditt skal stå i stedet.

@@ -25,6 +25,9 @@ field:
   date_in_the_past: Datoen må vere i dag eller seinare.
   ends_too_early: Slutten må kome etter starten, og vere fram i tid.
   already_announced: "Hendinga har alt ei slik melding ({area}). Gjeld dette same området, bør du rette henne i staden."
+  drawn_as_part: Du har teikna berre ein del av området. Vel «Nei, berre ein del», eller fjern teikninga.
+  draw_the_part: Teikn berre den delen av området som det gjeld.
+  name_the_part: Skriv kva del av området det gjeld.
   over_a_year_ahead: Tidspunktet er meir enn eitt år fram i tid. Sjekk årstalet.
   instant_passed: Vel eit tidspunkt fram i tid, eller lat feltet stå tomt.
   answered_meanwhile: Ein kollega har svara på punktet. Les svaret, og send på nytt om ditt skal stå i staden.

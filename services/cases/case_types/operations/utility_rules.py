@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.contract.errors import BadInterval
-from services.cases.contract.events.reference_data import ReferenceDataChanged
+from services.cases.contract.events.reference_data import DecidingAloneChanged, ReferenceDataChanged
 from services.cases.contract.operations.rules import GetRules, SetRules
 from services.cases.contract.types.rules import RulesView
 from services.cases.store import utility_rules
@@ -39,6 +39,8 @@ def set_rules(request: SetRules, work: Work) -> RulesView:
     utility_rules.update(work.session, utility, choices)
     work.emit(ReferenceDataChanged(kind="rules"))
     after = utility_rules.get(work.session, utility)
+    if after.decide_alone != before.decide_alone:
+        work.emit(DecidingAloneChanged(utility=utility, is_allowed=bool(after.decide_alone)))
     facts = {"before": before.model_dump(mode="json"), "after": after.model_dump(mode="json")}
     work.record("rules_set", chain=f"utility:{utility}", facts=facts)
     return after

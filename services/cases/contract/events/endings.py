@@ -13,6 +13,8 @@ class CaseClosed(CaseEvent):
     reason: str
     completed: bool = False
     """Whether the firm had reported the work as completed, so that a completion letter follows."""
+    water_off_after: str = ""
+    """For a fulfilled repair order, the incident after which the water is still off."""
 
 
 class CaseClosedUnanswered(CaseEvent):

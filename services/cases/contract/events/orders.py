@@ -45,6 +45,8 @@ class Outage(Message):
     order_id: str
     """The shut-off order."""
     phase: OutagePhase
+    changed_at: datetime | None = None
+    """When the water was last shut off or turned on, or that was undone."""
     starts_at: datetime | None
     """The start of the order's window, or when the water was shut off; None if unscheduled."""
     ends_at: datetime | None

@@ -15,3 +15,14 @@ class ReferenceDataChanged(Event):
     audited: ClassVar[bool] = False
 
     kind: str
+
+
+class DecidingAloneChanged(Event):
+    """Whether the utility lets one person decide any type of case."""
+
+    aggregate_kind: ClassVar[str] = "utility"
+    aggregate_field: ClassVar[str] = "utility"
+    audited: ClassVar[bool] = False
+
+    utility: str
+    is_allowed: bool

@@ -141,6 +141,8 @@ class OrderView(Message):
     order_id: str
     version_token: str = ""
     """Send it with an action, which is then refused if the order has changed since."""
+    outage_ids: list[str] = []
+    """The ids of the shut-offs that a turn-on ends; for a shut-off, its own."""
     number: str
     case: CaseLink
     firm: FirmRef

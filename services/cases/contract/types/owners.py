@@ -71,6 +71,8 @@ class RepairOrder(Message):
     """An advance notice, and the order that may follow it."""
 
     incident: str = ""
+    water_off: bool = False
+    """Whether the water is off after that incident."""
     respond_by: date
     """The last day for comments on the advance notice."""
     ordered_at: datetime | None = None
@@ -97,6 +99,8 @@ class RepairDemand(Message):
     due_on: date
     """The last day for the repair or, before the order is issued, for comments."""
     is_issued: bool
+    water_off: bool = False
+    """Whether the utility has shut off the water, and will turn it on after the repair."""
     notice_type: str
     """The case type with which the work is reported."""
 

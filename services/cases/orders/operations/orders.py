@@ -74,7 +74,7 @@ def place_order(request: PlaceOrder, work: Work) -> OrderView:
             refusal.errors = [*refusal.errors, FieldError(field="turn_on", code="before_shut_off")]
         raise
     if request.turn_on:
-        _place_turn_on(case, request)
+        _place_turn_on(case, request, order.row.id)
     return order.view()
 
 
@@ -86,19 +86,19 @@ def _turns_on_first(request: PlaceOrder) -> bool:
     return (on.day, on.from_ or time.max) < (off.day, off.from_ or time.min)
 
 
-def _place_turn_on(case: LockedCase, request: PlaceOrder) -> None:
+def _place_turn_on(case: LockedCase, request: PlaceOrder, shut_off_id: str) -> None:
     """Place the turn-on order that accompanies a shut-off; it has no affected residents."""
     details = request.details.model_copy(update={"affected": None})
     changes = {"kind": "turn_on", "wanted": request.turn_on, "urgent": False, "details": details}
     try:
-        _place(case, request.model_copy(update=changes))
+        _place(case, request.model_copy(update=changes), shut_off_id)
     except (OrderTooLate, NoWorkThatDay, WindowTaken) as refusal:
         codes = [error.code for error in refusal.errors] or ["choose_another_time"]
         refusal.errors = [FieldError(field="turn_on", code=code) for code in codes]
         raise
 
 
-def _place(case: LockedCase, request: PlaceOrder) -> LockedOrder:
+def _place(case: LockedCase, request: PlaceOrder, shut_off_id: str = "") -> LockedOrder:
     _ensure_offered(case, request.kind)
     work, row = case.work, case.row
     setup = order_rules.lock(work.session, row.utility)
@@ -112,7 +112,12 @@ def _place(case: LockedCase, request: PlaceOrder) -> LockedOrder:
     if booked:
         order.book(booked)
         order.row.earliest = book.earliest
-        order.ensure_water_in_order()
+    if request.kind == "turn_on":
+        order.row.outage_ids = [shut_off_id] if shut_off_id else order.water.ended_by_new(order.row)
+    elif request.kind == "shut_off" and request.turn_on is None:
+        for each in order.water.ending_new(order.row):
+            each.outage_ids = [*each.outage_ids, order.row.id]
+    order.ensure_water_in_order()
     case.apply("order_work", facts=order.facts())
     case.update_waiting_on()
     details = request.details

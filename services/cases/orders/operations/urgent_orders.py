@@ -12,8 +12,6 @@ from services.cases.contract.types.orders import OrderView
 from services.cases.contract.zone_errors import NoSuchZone
 from services.cases.model import WorkOrder
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.orders.outages import still_off
-from services.cases.orders.pairs import open_turn_ons
 from services.cases.orders.turn_ons import place_urgent_turn_on
 from services.cases.store import identity, order_rules, orders, zones
 from services.chassis.db.work import Work
@@ -65,18 +63,14 @@ def _find_shut_off(work: Work, firm_id: str, place: str) -> WorkOrder | None:
     def key(address: str) -> str:
         return "".join(address.partition(",")[0].casefold().split())
 
-    there = (x for x in orders.list_done_shut_offs(work, firm_id) if key(x.place) == key(place))
-    return next(
-        (x for x in there if x in still_off(orders.list_of_case(work.session, x.case_id))), None
-    )
+    return next((x for x in orders.list_off(work, firm_id) if key(x.place) == key(place)), None)
 
 
 def _add_turn_on(request: RegisterUrgentOrder, shut_off: LockedOrder) -> OrderView:
-    case, work, off = shut_off.case, shut_off.work, shut_off.row
-    placed = orders.list_of_case(work.session, off.case_id)
-    if off not in still_off(placed):
+    case, off = shut_off.case, shut_off.row
+    if off.water is None:
         raise ActionNotOpen(action="order_work", status=off.status, reason="status")
-    own = open_turn_ons(off, placed)
+    own = shut_off.water.of(off).open_turn_ons
     if coming := [each for each in own if each.status != "postponed"]:
         return LockedOrder(case, coming[0]).view()
     if own:

@@ -79,7 +79,10 @@ class FirmHandledIncident(IncidentEvent):
 
 
 class IncidentWaterChanged(IncidentEvent):
-    """A person recorded that the water is off, or on, at an incident that has an urgent order."""
+    """A person recorded that the water of a shut-off order is off, or on.
+
+    If that was done in a public notice and there is no incident, `reference` is the order's id.
+    """
 
     order_id: str
     is_on: bool

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pydantic import Field
+
 from services.chassis.messages import Command, Versioned, staff
 from services.notify.contract.types.incidents import IncidentRow
 
@@ -16,6 +18,8 @@ class JoinIncidents(Command[IncidentRow], Versioned):
 
     reference: str
     into: str
+    also: list[str] = Field(default=[], max_length=20)
+    """More incidents to merge into it, such as its `nearby_reports`."""
 
 
 class PartIncident(Command[IncidentRow], Versioned):

@@ -21,6 +21,9 @@ from services.chassis.messages.released_checks import VersionedEdit
 from services.chassis.norway import Instant, NoNationalId
 from services.notify.contract.roles import NOTICE_AUTHORS
 from services.notify.contract.types.public_notices import (
+    Corner,
+    CurrentOutages,
+    Extent,
     PublicNoticeKind,
     PublicNotices,
     PublicNoticeView,
@@ -73,9 +76,35 @@ class WritePublicNotice(VersionedEdit[PublicNoticeView]):
     kind: PublicNoticeKind
     area: Area
     shapes: Annotated[list[Shape], Field(max_length=10)] = []
+    extent: Extent | None = None
+    """Whether an ending is for the `whole` area, or for the `part` in `area` and `shapes`.
+
+    By default it is for a part if `shapes` leave out some of the area. In any other follow-up,
+    `whole` undoes the earlier endings of parts.
+    """
     starts_at: Instant | None = None
     ends_at: Instant | None = None
     note: dict[Literal["nb", "nn", "en"], Note] = {}
+
+
+class DraftIncidentNotice(Command[PublicNoticeView]):
+    """Get the draft that says that an incident's water is off, or create one around its reports.
+
+    Raises IncidentNotFound, and PublicNoticeOvertaken unless it has an unannounced outage.
+    """
+
+    access = staff(*NOTICE_AUTHORS)
+    cannot_conflict = "Repeating it returns the same draft."
+
+    reference: str
+    position: Corner | None = None
+    """Where the incident is, if none of its reports has a position."""
+
+
+class ListOutages(Query[CurrentOutages]):
+    """List the outages and advisories that are in force, also those without a notice."""
+
+    access = staff(*NOTICE_AUTHORS)
 
 
 class PublishPublicNotice(Command[PublicNoticeView], Versioned):
@@ -90,6 +119,8 @@ class PublishPublicNotice(Command[PublicNoticeView], Versioned):
     revision: Annotated[int | None, DEPRECATED] = None
     to_firms: bool = True
     """Whether to also e-mail the notice to every approved firm."""
+    alone_because: Annotated[str, Field(max_length=500), OneLine] = ""
+    """Why the author releases an advisory alone, in an office that decides alone. It is logged."""
 
 
 class DiscardPublicNotice(Command[Nothing], Versioned):

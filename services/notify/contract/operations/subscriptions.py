@@ -9,6 +9,7 @@ from pydantic_core import PydanticCustomError
 
 from services.chassis.messages import PUBLIC, Command, Email, Nothing, OneLine
 from services.chassis.norway import Latitude, Longitude, Mobile
+from services.notify.contract.types.incidents import TextAnswer
 from services.notify.contract.types.public_notices import PendingSubscription
 
 
@@ -64,3 +65,14 @@ class EndSubscriptions(Command[Nothing]):
 
     secret: str = Field(max_length=100)
     """The token in the unsubscribe link of every message."""
+
+
+class EndSubscriptionsByText(Command[TextAnswer]):
+    """End a number's subscriptions at every utility, because it has sent `STOPP`.
+
+    Public: the gateway has checked the provider's signature.
+    """
+
+    access = PUBLIC
+
+    phone: str

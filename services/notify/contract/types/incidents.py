@@ -143,7 +143,7 @@ class PlaceLeftOff(Message):
 
 
 class PlacesLeftOff(Message):
-    """Up to 200 places without water, the most recently closed first, then the outdated notices."""
+    """The closed incidents without water, the most recently closed first."""
 
     items: list[PlaceLeftOff]
 
@@ -235,6 +235,12 @@ class IncidentView(IncidentRow):
     asked_phone: str = ""
     colleagues: list[Colleague] = []
     """The duty officers who can be asked to take over."""
+    is_reported_off: bool = False
+    """Whether only a reporter says that the water is off."""
+    is_unannounced: bool = False
+    """Whether the water is off, and no public notice says so."""
+    nearby_reports: list[JoinedReport] = []
+    """Other open incidents within 300 m or, without a position, in the same street."""
     is_water_off: bool = False
     """Whether the crew has shut off the water and not yet turned it on again."""
     steps: list[IncidentStep] = []

@@ -22,6 +22,8 @@ PublicNoticeKind = Literal[
     "boil_water_lifted",
     "flood",
 ]
+OutageKind = Literal["closure", "advisory", "flood"]
+Extent = Literal["whole", "part"]
 WhichNotices = Literal["holding", "latest", "published", "drafts"]
 """Notice filters: in effect now; the latest about each disruption; all published; drafts."""
 
@@ -48,6 +50,8 @@ class NoticeDesk(Message):
     """Whether the notice must be released by someone other than its last author."""
     needs_another: bool
     """Whether the caller wrote the notice and therefore needs a colleague to release it."""
+    may_release_alone: bool = False
+    """Whether the office decides alone, so that the author may release it with a reason."""
     may_be_followed: bool
     """Whether this is the latest notice about the disruption.
 
@@ -61,6 +65,12 @@ class NoticeDesk(Message):
     """The shut-off order that the notice follows."""
     subscribers: int | None = None
     """How many subscribers are in the area; only set for one draft, and for an order's notice."""
+    sms: str = ""
+    """The SMS of a draft, in bokmål."""
+    to_firms: bool = True
+    """Whether the earlier notices about the disruption were mailed to firms."""
+    ended_parts: list[str] = []
+    """The parts of the area where a notice in effect no longer applies."""
 
 
 class PublicNoticeView(Message):
@@ -86,6 +96,8 @@ class PublicNoticeView(Message):
     published_at: datetime | None
     holds: bool
     """Whether the notice is in effect: neither superseded nor expired."""
+    is_partial: bool = False
+    """Whether it ends only the part that `area` names. A new notice then repeats the rest."""
     desk: NoticeDesk | None = None
 
 
@@ -94,6 +106,25 @@ class PublicNotices(Message):
 
     items: list[PublicNoticeView]
     next: str | None = None
+
+
+class CurrentOutage(Message):
+    """An outage or advisory that is in force now."""
+
+    outage_id: str
+    kind: OutageKind
+    area: str
+    since: datetime
+    notice_id: str | None
+    """None if residents have not been warned."""
+    order_id: str | None
+    incident: str | None
+
+
+class CurrentOutages(Message):
+    """The utility's outages and advisories, oldest first."""
+
+    items: list[CurrentOutage]
 
 
 class PendingSubscription(Message):

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import ForeignKey, Index, Text, text
+from sqlalchemy.dialects.postgresql import ARRAY
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
@@ -26,6 +27,7 @@ class Incident(Base):
     __table_args__ = (
         Index("ix_incident_list", "utility", "reported_at"),
         Index("ix_incident_plot", "utility", text(GNR), text(BNR)),
+        Index("ix_incident_outages", "outage_ids", postgresql_using="gin"),
         Index("ix_incident_case", "utility", text(CASE_ID)),
         Index("ix_incident_address", "utility", text(ADDRESS_KEY)),
         Index("ix_incident_position", "utility", text(LAT), text(LON)),
@@ -79,6 +81,7 @@ class Incident(Base):
     cause: Mapped[IncidentCause | None] = mapped_column(Text)
     facts: Mapped[dict[str, Any]]
     """The duty centre's findings, as a serialised `IncidentFacts`."""
+    outage_ids: Mapped[list[str]] = mapped_column(ARRAY(Text), default=list, server_default="{}")
     traceparent: Mapped[str | None]
     """The report's W3C trace context, which delayed pages and escalations continue."""
     created_at: Mapped[datetime]

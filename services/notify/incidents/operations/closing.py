@@ -39,7 +39,7 @@ def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
     Raises IncidentNotFound (also for another utility's), and InvalidRequest if the water is off and
     `water` is not given.
     """
-    incident = LockedIncident.load(work, request.reference)
+    incident = LockedIncident.load_with_outages(work, request.reference)
     row = incident.row
     if row.state != "resolved":
         _settle_water(incident, request)
@@ -58,16 +58,17 @@ def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
 
 
 def _settle_water(incident: LockedIncident, request: ResolveIncident) -> None:
-    source = water.off_according_to(incident.work.session, incident.row, incident.work.now)
-    if source is None:
+    work, row = incident.work, incident.row
+    is_off = water.is_off(work.session, row)
+    if not is_off and not water.is_reported_off(work.session, row):
         return
-    if request.water == "on":
-        incident.row.state = "water_on"
-        incident.note("turn_on")
-    elif request.water == "stays_off":
-        incident.note("leave_off")
-    elif source == "log" or (
-        incident.work.checks.apply("water_reported_off") and request.cause != "false_report"
+    if request.water:
+        is_on = request.water == "on"
+        row.state = "water_on" if is_on else row.state
+        incident.note("turn_on" if is_on else "leave_off")
+        water.record(work, row, is_on=is_on)
+    elif (is_off and not water.is_only_announced(work.session, row)) or (
+        work.checks.apply("water_reported_off") and (is_off or request.cause != "false_report")
     ):
         raise InvalidRequest(errors=[FieldError(field="water", code="water_still_off")])
 

@@ -13,6 +13,7 @@ from services.notify.contract.operations.handling import (
 )
 from services.notify.contract.types.incidents import IncidentFacts, IncidentPhoto, IncidentRow
 from services.notify.directory import store as contacts
+from services.notify.incidents import water
 from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.rules.transitions import state_after
 from services.notify.incidents.store import incident_log, incidents
@@ -24,12 +25,18 @@ def record_step(request: RecordStep, work: Work) -> IncidentRow:
 
     Raises IncidentNotFound, IncidentMovedOn.
     """
-    incident = LockedIncident.load(work, request.reference)
+    incident = LockedIncident.load_with_outages(work, request.reference)
+    is_early = request.step in ("send_crew", "arrive") and incident.row.state == "water_off"
+    if is_early and water.is_only_announced(work.session, incident.row):
+        incident.note(request.step)  # residents were warned before the crew was logged
+        return incident.view()
     reached = state_after(incident.row.state, request.step)
     if incident.row.state != reached:
         incident.take()
         incident.row.state = reached
         incident.note(request.step)
+        if request.step in ("shut_off", "turn_on"):
+            water.record(work, incident.row, is_on=request.step == "turn_on")
     return incident.view()
 
 

@@ -8,6 +8,7 @@ from services.notify.contract.operations.joining import JoinIncidents, PartIncid
 from services.notify.contract.types.incidents import IncidentFacts, IncidentRow, IncidentState
 from services.notify.incidents import water
 from services.notify.incidents.colleagues import Officer, notify_taken_over
+from services.notify.incidents.following import publish_fact
 from services.notify.incidents.locked_incident import LockedIncident, find_incident
 from services.notify.incidents.rules.transitions import BACK, STEPS, furthest
 from services.notify.incidents.store import incident_log, incidents
@@ -22,24 +23,30 @@ def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
     Raises IncidentNotFound (also for another utility's), and NotToBeJoined if either is closed or
     they are the same.
     """
-    whole, other = (
-        find_incident(work, each).part_of or each for each in (request.into, request.reference)
-    )
+    references = request.into, request.reference, *request.also
+    whole, *others = (find_incident(work, each).part_of or each for each in references)
     # Lock in sorted order, so that a concurrent merge in the other direction cannot deadlock.
-    locked = {each: LockedIncident.load(work, each, whole=False) for each in sorted({whole, other})}
-    into, joined = locked[whole], locked[other]
-    is_part = into.row.part_of or joined.row.part_of  # merged by a concurrent request
-    if into is joined or is_part or "resolved" in (into.row.state, joined.row.state):
+    locked = {x: LockedIncident.load(work, x, whole=False) for x in sorted({whole, *others})}
+    into = locked.pop(whole)
+    rows = [each.row for each in (into, *locked.values())]
+    if not locked or any(each.part_of or each.state == "resolved" for each in rows):
         raise NotToBeJoined
+    for joined in locked.values():
+        _join(work, into, joined)
+    return into.view()
+
+
+def _join(work: Work, into: LockedIncident, joined: LockedIncident) -> None:
     _merge_details(into, joined)
     for part in incidents.lock_parts(work.session, joined.row.reference):
         part.part_of = into.row.reference
     joined.row.part_of = into.row.reference
-    if into.row.state in BACK and water.off_according_to(work.session, into.row, work.now):
+    if into.row.state in BACK and water.is_off(work.session, into.row):
         into.row.state = "water_off"
+    for each in water.outages_of(work.session, into.row):
+        publish_fact(work, each)
     joined.note("join", into.row.reference)
     into.note("join", joined.row.reference)
-    return into.view()
 
 
 def _merge_details(into: LockedIncident, joined: LockedIncident) -> None:
@@ -82,7 +89,7 @@ def part_incident(request: PartIncident, work: Work) -> IncidentRow:
         order_id = incident.row.facts.get("order_id")
         if order_id and order_id == whole.facts.get("order_id"):
             whole.facts = {**whole.facts, "order_id": ""}
-        if whole.state == "water_off" and not water.off_according_to(work.session, whole, work.now):
+        if whole.state == "water_off" and not water.is_off(work.session, whole):
             whole.state = _logged_state(work, whole.reference)
         if incident.row.state != "resolved":
             incident.take_over(Officer.requester_of(work))

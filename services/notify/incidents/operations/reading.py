@@ -29,4 +29,4 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
 
 def get_incident(request: GetIncident, work: Work) -> IncidentView:
     incident = find_incident(work, request.reference)
-    return whole_view(work.session, incident, reader=work.actor.user_id, at=work.now)
+    return whole_view(work, incident)

@@ -105,8 +105,7 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
         acknowledged_at=handled.acknowledged_at,
         resolved_at=handled.resolved_at,
         work_state=handled.state,
-        water_left_off=handled.state == "resolved"
-        and water.off_according_to(work.session, handled, work.now) == "log",
+        water_left_off=handled.state == "resolved" and water.is_off(work.session, handled),
         cause=handled.cause,
         utility=reported.utility,
         source=reported.source,

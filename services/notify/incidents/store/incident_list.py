@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from sqlalchemy import case, func, select
-from sqlalchemy.dialects.postgresql import distinct_on
 from sqlalchemy.orm import Session
 
-from services.notify.incidents.model.incidents import Incident, IncidentEntry
-from services.notify.incidents.store.incident_log import WATER_KINDS
+from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.store.incidents import IS_BATCHED, OPEN
 
 MAX_LISTED = 200
@@ -51,21 +49,11 @@ def count_unresolved(session: Session, utility: str) -> dict[str, int]:
     return {row[0]: row[1] for row in session.execute(counted.group_by(Incident.source))}
 
 
-def with_water_left_off(session: Session, utility: str) -> Sequence[Incident]:
-    """Return the closed incidents whose log, with those of merged ones, leaves the water off."""
-    whole = func.coalesce(Incident.part_of, Incident.reference)
-    latest = (
-        select(whole.label("reference"), IncidentEntry.kind)
-        .join(IncidentEntry, IncidentEntry.reference == Incident.reference)
-        .where(Incident.utility == utility, IncidentEntry.kind.in_(WATER_KINDS))
-        .ext(distinct_on(whole))
-        .order_by(whole, IncidentEntry.at.desc(), IncidentEntry.id.desc())
-        .subquery()
-    )
-    return session.scalars(
+def unmerged_open(session: Session, utility: str) -> Sequence[Incident]:
+    """Return the latest incidents that are neither closed nor merged into another."""
+    found = (
         select(Incident)
-        .join(latest, latest.c.reference == Incident.reference)
-        .where(latest.c.kind != "turn_on", Incident.state == "resolved")
-        .order_by(Incident.resolved_at.desc())
-        .limit(MAX_LISTED)
-    ).all()
+        .filter_by(utility=utility, part_of=None)
+        .where(Incident.state != "resolved")
+    )
+    return session.scalars(found.order_by(Incident.reported_at.desc()).limit(MAX_LISTED)).all()

@@ -59,10 +59,8 @@ def parts_of(session: Session, references: Collection[str]) -> dict[str, list[In
     return dict(parts)
 
 
-def with_order(session: Session, utility: str, *order_ids: str) -> Sequence[str]:
-    """Return the references of the incidents whose urgent order is one of these."""
-    is_linked = Incident.facts["order_id"].astext.in_(order_ids)
-    found = select(Incident.reference).where(Incident.utility == utility, is_linked)
+def with_outage(session: Session, outage_id: str) -> Sequence[Incident]:
+    found = select(Incident).where(Incident.outage_ids.contains([outage_id]))
     return session.scalars(found.order_by(Incident.reference)).all()
 
 
@@ -86,11 +84,11 @@ def waits_for(session: Session, reference: str, phone: str) -> bool:
 
 
 def due(session: Session, at: datetime) -> Sequence[Incident]:
-    """Lock and return the incidents that are due for paging, batched reports last."""
+    """Lock and return the incidents that are due for paging: new ones first, batched last."""
     return session.scalars(
         select(Incident)
         .where(Incident.escalate_at <= at)
-        .order_by(IS_BATCHED, Incident.escalate_at)
+        .order_by(IS_BATCHED, Incident.rung_steps > 0, Incident.escalate_at)
         .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()

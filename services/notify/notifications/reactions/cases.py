@@ -49,7 +49,7 @@ from services.notify.notifications.order_events import ORDER_NOTIFICATIONS, orde
 from services.notify.notifications.owner_events import OWNER_NOTIFICATIONS, send_owner_link
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS
 from services.notify.privacy.personal_data import UNDER_WAY
-from services.notify.publishing.shut_offs import follow_order
+from services.notify.publishing.order_facts import follow_order
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
 for _notification in (

@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from functools import partial
 
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import (
-    Actor,
     Change,
     FieldError,
     InvalidRequest,
     Nothing,
     Question,
-    version_token,
 )
 from services.notify.contract.errors import (
     PublicNoticeMisplaced,
@@ -31,10 +28,7 @@ from services.notify.contract.operations.public_notices import (
     PublishPublicNotice,
     WritePublicNotice,
 )
-from services.notify.contract.subscription_errors import ShutOffNotConfirmed
-from services.notify.contract.types.incidents import Colleague
 from services.notify.contract.types.public_notices import (
-    NoticeDesk,
     PublicNotices,
     PublicNoticeView,
 )
@@ -42,11 +36,13 @@ from services.notify.directory.rules import may_write_notices
 from services.notify.incidents import water
 from services.notify.incidents.locked_incident import find_incident
 from services.notify.incidents.model.incidents import Incident
+from services.notify.outages import store as outages
 from services.notify.public_notices import alerts, approval, store
 from services.notify.public_notices.model import PublicNotice
-from services.notify.public_notices.rules import RULES, fits, follow_ups, times
-from services.notify.publishing.release import chain_of, release, words_for
-from services.notify.publishing.shut_offs import SCHEDULED
+from services.notify.public_notices.rules import RULES, fits, times
+from services.notify.publishing import notice_facts
+from services.notify.publishing.notice_views import notice_view
+from services.notify.publishing.release import chain_of, release, write_text
 
 
 def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices:
@@ -63,7 +59,9 @@ def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices
     )
     reader = work.actor if writes else None
     shown, cursor = paginate(found, request.limit, lambda last: last[0].notice_id)
-    return PublicNotices(items=[_view(row, holds, reader) for row, holds in shown], next=cursor)
+    return PublicNotices(
+        items=[notice_view(work, row, holds, reader) for row, holds in shown], next=cursor
+    )
 
 
 def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
@@ -79,19 +77,23 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
     reader = work.actor if writes else None
     if reader and found[0].published_at is None:
         requested = approval.releasers(work.session, found[0])
-        return PublicNotices(items=[_view(*found, reader, requested, alerts.count(work, found[0]))])
+        count = alerts.count(work, found[0])
+        draft = notice_view(work, *found, reader, may_release=requested, subscribers=count)
+        return PublicNotices(items=[draft])
     matter = store.published_of(work.session, request.utility, found[0].matter, work.now)
-    return PublicNotices(items=[_view(row, holds, reader) for row, holds in matter])
+    return PublicNotices(items=[notice_view(work, row, holds, reader) for row, holds in matter])
 
 
 def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
     session, utility = work.session, work.actor.utility
-    order = store.shut_off(session, utility, request.order_id)
-    notice_id = store.current_id(session, order.matter) if order else None
+    outage = outages.of_order(session, utility, request.order_id)
+    notice_id = store.current_id(session, outage.matter) if outage else None
     found = store.get(session, utility, notice_id, work.now) if notice_id else None
     if found is None:
         return PublicNotices(items=[])
-    return PublicNotices(items=[_view(*found, work.actor, (), alerts.count(work, found[0]))])
+    return PublicNotices(
+        items=[notice_view(work, *found, work.actor, subscribers=alerts.count(work, found[0]))]
+    )
 
 
 def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeView:
@@ -105,8 +107,8 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
         request.ensure_newest(f"{draft.revision}")
     elif request.incident:
         draft.incident = find_incident(work, request.incident).reference
-    before = _published(work, draft.follows).kind if draft.follows else None
-    if not fits(request.kind, before, correction=draft.correction):
+    before = _published(work, draft.follows) if draft.follows else None
+    if not fits(request.kind, before.kind if before else None, correction=draft.correction):
         raise PublicNoticeMisplaced
     start = request.starts_at
     incident = work.session.get(Incident, draft.incident) if draft.incident else None
@@ -122,17 +124,18 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
         ends_at,
     )
     draft.shapes = request.model_dump()["shapes"]
-    words = words_for(work, draft)
-    draft.title, draft.lead, draft.advice = words.title, words.lead, words.advice
+    if before:
+        notice_facts.set_extent(work, draft, before, request.extent)
+        draft.postponed = draft.correction and before.postponed
+    write_text(work, draft)
     draft.note = {language: text for language, text in request.note.items() if text}
-    draft.revision, draft.written_at = draft.revision + 1, work.now
     draft.written_by, draft.writer_id = work.actor.name, work.actor.user_id
     work.session.add(draft)
     facts = {"kind": draft.kind, "area": draft.area}
     work.record("public_notice_written", chain=chain_of(draft), facts=facts)
     if RULES[draft.kind].two_persons:
         approval.request_release(work, draft)
-    return _view(draft, False, work.actor)
+    return notice_view(work, draft, False, work.actor)
 
 
 def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNoticeView:
@@ -141,29 +144,28 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
     Raises PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, ShutOffNotConfirmed, and
     InvalidRequest if its end time has passed.
     """
-    store.lock_publishing(work.session, work.actor.utility)
+    outages.lock(work.session, work.actor.utility)
     if request.revision is None and not request.version_token:
         raise InvalidRequest(errors=[FieldError(field="version_token", code="missing")])
     draft = _draft(work, request.notice_id)
     if request.revision not in (None, draft.revision):
         raise PublicNoticeOvertaken
     if RULES[draft.kind].two_persons and draft.writer_id == work.actor.user_id:
-        raise SecondPersonNeeded
+        if not (request.alone_because and approval.decides_alone(work.session, draft.utility)):
+            raise SecondPersonNeeded
+        facts = {"kind": draft.kind, "reason": request.alone_because}
+        work.record("public_notice_released_alone", chain=chain_of(draft), facts=facts)
     times(draft.kind, draft.starts_at, draft.ends_at, work.now, of_order=bool(draft.order_id))
-    if words_for(work, draft).lead != draft.lead:
-        raise PublicNoticeOvertaken
     before = _published(work, draft.follows) if draft.follows else None
     if before and before.followed_at is not None:
         raise PublicNoticeOvertaken
-    if order := store.shut_off(work.session, draft.utility, draft.order_id):
-        if before is None and order.phase not in SCHEDULED:
-            raise ShutOffNotConfirmed
-        order.to_firms = request.to_firms
     if draft.incident and before is None:
         _ask_about_duplicates(work, draft, draft.incident)
-    draft.released_by = work.actor.name
-    release(work, draft, before, to_firms=request.to_firms)
-    return _view(draft, True, work.actor)
+    outage = notice_facts.outage_of(work, draft)
+    outage.to_firms, draft.released_by = request.to_firms, work.actor.name
+    notice_facts.record(work, outage, draft)
+    release(work, draft, before, outage)
+    return notice_view(work, draft, draft.followed_at is None, work.actor)
 
 
 def _ask_about_duplicates(work: Work, draft: PublicNotice, reference: str) -> None:
@@ -232,51 +234,6 @@ def _new_draft(request: WritePublicNotice, work: Work) -> PublicNotice:
         followed_at=None,
         incident=before.incident if before else None,
         order_id=before.order_id if before else None,
+        outage_id=before.outage_id if before else None,
         created_at=work.now,
-    )
-
-
-def _view(
-    notice: PublicNotice,
-    holds: bool,
-    writer: Actor | None,
-    may_release: Sequence[Colleague] = (),
-    subscribers: int | None = None,
-) -> PublicNoticeView:
-    """Return the view of a notice, with the staff-only fields if `writer` is given."""
-    return PublicNoticeView(
-        notice_id=notice.notice_id,
-        matter=notice.matter,
-        kind=notice.kind,
-        correction=notice.correction,
-        area=notice.area,
-        shapes=notice.shapes,
-        starts_at=notice.starts_at,
-        ends_at=notice.ends_at,
-        title=notice.title,
-        lead=notice.lead,
-        note=notice.note,
-        advice=notice.advice,
-        published_at=notice.published_at,
-        holds=holds,
-        desk=_editor_view(notice, writer, may_release, subscribers) if writer else None,
-    )
-
-
-def _editor_view(
-    notice: PublicNotice, writer: Actor, may_release: Sequence[Colleague], subscribers: int | None
-) -> NoticeDesk:
-    is_last = notice.published_at is not None and notice.followed_at is None
-    return NoticeDesk(
-        revision=notice.revision,
-        version_token=version_token(notice.notice_id, notice.revision),
-        written_by=notice.written_by,
-        released_by=notice.released_by,
-        two_persons=RULES[notice.kind].two_persons,
-        needs_another=RULES[notice.kind].two_persons and notice.writer_id == writer.user_id,
-        may_be_followed=is_last,
-        follow_ups=follow_ups(notice.kind) if is_last else [],
-        may_release=list(may_release),
-        order_id=notice.order_id,
-        subscribers=subscribers,
     )

@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import Any
 
 from services.chassis.db.work import Work
-from services.chassis.i18n import show_datetime, show_time
+from services.chassis.i18n import as_language, show_datetime, show_time
 from services.chassis.ids import new_id, secret
 from services.chassis.keyed_hash import keyed_hash, same
 from services.chassis.messages import Actor, FieldError, InvalidRequest, Nothing
@@ -17,6 +17,7 @@ from services.notify.contract.operations.subscriptions import (
     ConfirmedSubscription,
     ConfirmSubscription,
     EndSubscriptions,
+    EndSubscriptionsByText,
     SubscribeToAddress,
 )
 from services.notify.contract.subscription_errors import (
@@ -24,9 +25,11 @@ from services.notify.contract.subscription_errors import (
     SubscriptionNotFound,
     TooManySubscriptions,
 )
+from services.notify.contract.types.incidents import TextAnswer
 from services.notify.contract.types.public_notices import PendingSubscription
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
+from services.notify.delivery.messages.catalogue import word
 from services.notify.delivery.recipients import Recipient
 from services.notify.public_notices import alerts, subscribers
 from services.notify.public_notices.model import Subscription
@@ -132,3 +135,12 @@ def _hash(subscription_id: str, code: str) -> str:
 def _anonymous(utility: str) -> dict[str, Any]:
     """Return audit log arguments that identify nobody, because the audit log is never erased."""
     return {"chain": f"subscriptions:{utility}", "facts": {}, "utility": utility, "by": Actor()}
+
+
+def end_subscriptions_by_text(request: EndSubscriptionsByText, work: Work) -> TextAnswer:
+    found = subscribers.lock_by_mobile(work.session, request.phone)
+    said = word("public_notice.stopped", as_language(found[0][0].language)) if found else ""
+    for own in found:
+        work.record("subscription_ended", **_anonymous(own[0].utility))
+        subscribers.erase(work.session, own)
+    return TextAnswer(outcome="not_on_call", said=said)

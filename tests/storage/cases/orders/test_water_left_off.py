@@ -21,17 +21,15 @@ def phoned(**changes):
     return CALL.model_copy(update={"kind": "turn_on", **changes})
 
 
-def test_only_the_responsible_firm_is_reminded_and_for_30_days(driver, approved):
+def test_only_the_responsible_firm_is_reminded_and_for_as_long_as_it_lasts(driver, approved):
     joined(driver, approved, "contribute")
     shut_off(driver, approved)
-    driver.later(days=30, minutes=-1)
+    driver.later(days=90)
     assert [reminded(driver, x) for x in (FIRM, PRO, ELSEWHERE)] == [
         [approved.case_id],
         [],
         [],
     ]
-    driver.later(minutes=2)
-    assert reminded(driver) == []
 
 
 def test_a_turn_on_that_is_ordered_with_a_later_shut_off_does_not_end_this_one(driver, approved):
@@ -69,10 +67,3 @@ def test_a_phoned_turn_on_joins_the_firms_shut_off_at_that_address(driver, appro
     assert driver.noted(approved, "order_work")[-1]["order"] == on.number
     driver.request(CompleteOrder(order_id=on.order_id), DUTY)
     assert driver.refused(phoned(shut_off_id=off.order_id), DUTY).code == "ActionNotOpen"
-
-
-def test_a_phoned_turn_on_does_not_join_a_shut_off_after_30_days(driver, approved):
-    know(driver, "muffe", FIRM.firm_orgnr)
-    shut_off(driver, approved)
-    driver.later(days=30, minutes=1)
-    assert driver.request(phoned(), DUTY).case.case_id != approved.case_id

@@ -348,7 +348,7 @@ def test_reports_without_a_source_are_not_counted_as_one_network(watch: Driver) 
     assert [row.same_source for row in rows(watch).values()] == [0, 0]
 
 
-def test_escalations_count_towards_the_limit_of_90_sms(watch: Driver) -> None:
+def test_escalations_leave_room_for_new_reports(watch: Driver) -> None:
     watch.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
     for number in range(90):
         report(watch, f"OLD-{number}", f"S{number}")
@@ -360,7 +360,5 @@ def test_escalations_count_towards_the_limit_of_90_sms(watch: Driver) -> None:
     for name in "ABCDE":
         send(watch, name, name)
 
-    assert len(watch.telephone.texts) == 2, "only with the two calls that were left"
-    watch.later(seconds=75)
-    sweep(watch)
+    assert len(watch.telephone.texts) == 5
     assert all(rows(watch)[name].paged_at for name in "ABCDE")

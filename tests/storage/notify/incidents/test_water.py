@@ -58,11 +58,11 @@ def announce(driver: Driver, **own: Any) -> PublicNoticeView:
     return write_and_publish(driver, closure(**{**facts, **own}))
 
 
-def test_water_left_off_is_listed_from_the_closing_until_it_is_on_and_announced(
+def test_water_left_off_is_listed_from_the_closing_until_it_is_on(
     leak: Driver,
 ) -> None:
     leak.request(RecordStep(reference=REFERENCE, step="shut_off"), DUTY)
-    notice_id = announce(leak).notice_id
+    announce(leak)
     assert left_off(leak) == []
 
     leak.request(LEAVE_OFF, DUTY)
@@ -71,17 +71,10 @@ def test_water_left_off_is_listed_from_the_closing_until_it_is_on_and_announced(
     assert leak.request(FollowReport(reference=REFERENCE)).water_left_off
 
     leak.request(RecordWaterOn(reference=REFERENCE), DUTY)
-    assert left_off(leak) == [(REFERENCE, notice_id)]
+    assert (left_off(leak), notices(leak)[0].kind) == ([], "water_back")
     assert not leak.request(FollowReport(reference=REFERENCE)).water_left_off
     assert water_log(leak) == ["shut_off", "leave_off", "turn_on"]
-    assert [each["is_on"] for each in leak.emitted("incident_water_changed")] == [
-        False,
-        False,
-        True,
-    ]
-
-    announce(leak, kind="water_back", follows=notice_id)
-    assert left_off(leak) == []
+    assert [each["is_on"] for each in leak.emitted("incident_water_changed")] == [False, True]
 
 
 def test_order_logs_the_water_on_its_own_incident_without_echoing_an_event(leak: Driver) -> None:
@@ -178,7 +171,7 @@ def test_second_or_rescheduled_shut_off_is_announced_with_its_own_start(
     assert notices(leak)[0].starts_at == at(3, 12)
 
 
-def test_notice_follows_the_order_again_once_the_officer_has_turned_the_water_on(
+def test_cancelling_the_order_does_not_retract_that_the_water_is_back(
     leak: Driver,
 ) -> None:
     leak.consume(changed(11))
@@ -186,7 +179,7 @@ def test_notice_follows_the_order_again_once_the_officer_has_turned_the_water_on
     for step in ("shut_off", "turn_on"):
         leak.request(RecordStep(reference=REFERENCE, step=step), DUTY)
     leak.consume(changed(12, "cancelled"))
-    assert notices(leak)[0].kind == "closure_cancelled"
+    assert notices(leak)[0].kind == "water_back"
 
 
 def test_water_stays_off_after_a_split_if_a_remaining_report_has_it_off(leak: Driver) -> None:

@@ -257,7 +257,7 @@ def test_water_back_notice_mentions_active_boil_water_notices(driver: Driver) ->
     publish(driver, driver.request(closure(kind="boil_water"), VERA), SONJA)
     back = write_and_publish(driver, closure(kind="water_back", follows=first.notice_id))
     assert "Kokevarselet gjelder fortsatt: Storgata." in back.lead["nb"]
-    assert driver.refused(release(late), VERA) == "PublicNoticeOvertaken", "it did not say so"
+    assert "Kokevarselet gjelder fortsatt: Storgata." in publish(driver, late).lead["nb"]
 
 
 def test_second_follow_up_draft_must_be_reviewed_again(driver: Driver) -> None:

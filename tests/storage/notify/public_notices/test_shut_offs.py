@@ -285,7 +285,8 @@ def test_water_is_not_back_where_another_shut_off_lasts(announced: Driver, overl
     write_and_publish(announced, other)
     texts(announced)
     announced.consume(changed(11, "restored"))
-    assert len(texts(announced)) == (0 if overlaps else 1)
+    [text] = texts(announced)
+    assert ("Vannet er stengt: Torget" if overlaps else "Vannet er tilbake") in text
     assert ("Torget" in notices(announced)[0].lead["nb"]) is overlaps
 
 
@@ -379,4 +380,5 @@ def test_a_retraction_names_a_leak_for_which_the_water_is_still_off(announced):
     texts(announced)
     announced.consume(changed(12))
     [text] = texts(announced)
-    assert "var stengt. Dette gjelder ikke den andre stengingen (Torget)" in text
+    assert "ved en feil" in text
+    assert "Dette gjelder ikke den andre stengingen (Torget)" in text

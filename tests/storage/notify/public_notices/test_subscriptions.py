@@ -8,9 +8,13 @@ import pytest
 from pydantic import ValidationError
 
 from services.chassis.db.transaction import begin
-from services.notify.contract.operations.subscriptions import EndSubscriptions
+from services.notify.contract.operations.subscriptions import (
+    EndSubscriptions,
+    EndSubscriptionsByText,
+)
 from services.notify.contract.types.public_notices import PublicNoticeView
-from services.notify.public_notices import alerts, areas
+from services.notify.outages import areas
+from services.notify.public_notices import alerts
 from services.notify.public_notices.sweeps import purge_unconfirmed_subscriptions
 from services.notify.settings import TextHours
 from tests.storage.notify.delivery.test_account_faults import queue
@@ -220,9 +224,22 @@ def test_alert_that_awaits_its_callback_does_not_hold_back_the_next(driver: Driv
         assert len(texts(driver)) == 1
 
 
-def test_an_address_that_a_correction_leaves_out_learns_how_it_ends(driver):
+def test_an_address_that_a_correction_leaves_out_learns_that_and_nothing_more(driver):
     subscribe(driver)
     notice, elsewhere = announce(driver), areas.around(LAT + 0.1, LON, 100)
-    for change in ({"correction": True}, {"kind": "closure_cancelled"}):
-        notice = announce(driver, follows=notice.notice_id, shapes=elsewhere, **change)
-        assert len(texts(driver)) == 1
+    texts(driver)
+    notice = announce(driver, follows=notice.notice_id, shapes=elsewhere, correction=True)
+    [text] = texts(driver)
+    assert "Stengingen gjelder ikke Storgata 3" in text
+    announce(driver, follows=notice.notice_id, shapes=elsewhere, kind="closure_cancelled")
+    assert texts(driver) == []
+
+
+def test_stopp_by_sms_ends_a_numbers_subscriptions_at_every_utility(driver):
+    subscribe(driver)
+    subscribe(driver, utility=OTHER_UTILITY)
+    subscribe(driver, mobile="99900051")
+    assert "meldt av" in driver.request(EndSubscriptionsByText(phone=OLA)).said
+    assert driver.request(EndSubscriptionsByText(phone=OLA)).said == ""
+    announce(driver)
+    assert len(texts(driver)) == 1

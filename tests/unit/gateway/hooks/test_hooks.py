@@ -16,6 +16,7 @@ from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.subscriptions import EndSubscriptionsByText
 from services.notify.contract.operations.taking import (
     AcknowledgeByText,
     AcknowledgeIncident,
@@ -267,3 +268,11 @@ async def test_keypad_options_are_refused_on_notice_and_test_calls(
 ) -> None:
     assert "Den tasten virker ikke her." in await press(client, reference, digit)
     assert bus.of(AcknowledgeIncident) == bus.of(PassOnIncident) == []
+
+
+@pytest.mark.parametrize("text", ["STOPP", " stop.\r\n"])
+async def test_stopp_unsubscribes_the_sender(client, bus, text):
+    bus.answer(EndSubscriptionsByText, TextAnswer(outcome="not_on_call", said="Du er meldt av."))
+    reported = {"MessageSid": "SM7", "From": "+4799900050", "Body": text}
+    assert "Du er meldt av." in (await provider(client, "/hooks/twilio/sms", reported)).text
+    assert [call.request.phone for call in bus.of(EndSubscriptionsByText)] == ["+4799900050"]

@@ -19,6 +19,7 @@ from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.notify.contract.call_addresses import call_address
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.contract.operations.subscriptions import EndSubscriptionsByText
 from services.notify.contract.operations.taking import AcknowledgeByText
 from services.notify.contract.types.incidents import TextAnswer
 from tests.unit.gateway.bus import Bus
@@ -201,3 +202,10 @@ async def test_a_call_status_may_be_retried_for_a_day(client, bus):
         client, address("event"), {"uuid": PRESSED["uuid"], "status": "ringing"}, age=86_400
     )
     assert late.is_success
+
+
+async def test_stopp_unsubscribes_the_sender(client, bus):
+    bus.answer(EndSubscriptionsByText, TextAnswer(outcome="not_on_call"))
+    reported = {"message_uuid": "u1", "from": "4799900050", "text": "Stopp"}
+    assert (await provider(client, "/hooks/vonage/sms", reported)).status_code == 200
+    assert [call.request.phone for call in bus.of(EndSubscriptionsByText)] == ["+4799900050"]

@@ -168,6 +168,7 @@ trail:
     public_notice_written: Public notice written
     public_notice_published: Public notice published
     public_notice_discarded: Draft public notice discarded
+    public_notice_released_alone: Public notice released by its author
     news_confirmed: News subscription confirmed
     subscription_confirmed: Resident subscribed to alerts
     subscription_ended: Resident unsubscribed from alerts

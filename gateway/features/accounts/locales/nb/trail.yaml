@@ -168,6 +168,7 @@ trail:
     public_notice_written: Driftsmelding skrevet
     public_notice_published: Driftsmelding publisert
     public_notice_discarded: Utkast til driftsmelding forkastet
+    public_notice_released_alone: Driftsmelding frigitt av den som skrev den
     news_confirmed: Nyheter på e-post bekreftet
     subscription_confirmed: Innbygger meldt på varsel
     subscription_ended: Innbygger meldt av varsel

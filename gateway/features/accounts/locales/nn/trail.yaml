@@ -168,6 +168,7 @@ trail:
     public_notice_written: Driftsmelding skriven
     public_notice_published: Driftsmelding publisert
     public_notice_discarded: Utkast til driftsmelding forkasta
+    public_notice_released_alone: Driftsmelding frigjeven av den som skreiv henne
     news_confirmed: Nyhende på e-post stadfesta
     subscription_confirmed: Innbyggjar meld på varsel
     subscription_ended: Innbyggjar meld av varsel

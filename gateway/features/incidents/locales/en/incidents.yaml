@@ -6,8 +6,8 @@ incidents:
     alle: All
   water_off:
     unknown: The reporter does not know whether the water is shut off.
-    'yes': The water is shut off.
-    partly: The water is partly shut off.
+    'yes': The reporter says that the water is off.
+    partly: The reporter says that the water is partly off.
     'no': The water is not shut off, according to the report.
   taken: Acknowledged {when} by {name}
   paged: Duty officer alerted {when}.
@@ -28,6 +28,10 @@ incidents:
   resolve_source_yes: Close selected
   resolve_which: Incidents to close
   left_off: "The water is still off"
+  outages: Current outages and advisories
+  outage_since: Since {when}
+  not_announced: Residents have not been warned
+  outage: {closure: Water off, advisory: Boil-water notice, flood: Flood warning}
   left_off_since: "Left off when incident {reference} was closed on {when}"
   water_on_confirm: "Yes, the water is on"
   water_on_help: "If the incident has an urgent order, its turn-on is marked as done and the order's public notice is updated at once."
@@ -162,6 +166,10 @@ incident:
   join_words: Use this when several people report the same problem. Everything is merged into the incident you choose.
   join_with: Incident
   join_now: Merge
+  nearby_reports: Other reports nearby
+  join_nearby: Merge into this incident
+  unannounced: Residents have not been warned that the water is off.
+  warn_residents: Warn residents
 phoned:
   title: Record a phone report
   lead: The incident is assigned to you when you save. No one is called.

@@ -6,8 +6,8 @@ incidents:
     alle: Alle
   water_off:
     unknown: Innmelderen vet ikke om vannet er stengt.
-    'yes': Vannet er stengt.
-    partly: Vannet er delvis stengt.
+    'yes': Innmelderen sier at vannet er stengt.
+    partly: Innmelderen sier at vannet er delvis stengt.
     'no': Vannet er ikke stengt, ifølge meldingen.
   taken: Tatt {when} av {name}
   paged: Vakten varslet {when}.
@@ -28,6 +28,10 @@ incidents:
   resolve_source_yes: Lukk de valgte
   resolve_which: Hvilke?
   left_off: "Vannet er fortsatt stengt"
+  outages: Stengt vann og varsler nå
+  outage_since: Siden {when}
+  not_announced: Innbyggerne er ikke varslet
+  outage: {closure: Stengt vann, advisory: Kokevarsel, flood: Fare for flom}
   left_off_since: "Ble stående stengt da hendelse {reference} ble lukket {when}"
   water_on_confirm: "Ja, vannet er på"
   water_on_help: "Har hendelsen et hasteoppdrag, meldes påsettingen utført, og driftsmeldingen for oppdraget oppdateres med en gang."
@@ -162,6 +166,10 @@ incident:
   join_words: Bruk det når flere melder om det samme. Alt samles i den hendelsen du velger.
   join_with: Hendelse
   join_now: Slå sammen
+  nearby_reports: Andre meldinger i nærheten
+  join_nearby: Slå sammen med denne hendelsen
+  unannounced: Innbyggerne er ikke varslet om at vannet er stengt.
+  warn_residents: Varsle innbyggerne
 phoned:
   title: Skriv ned en telefonmelding
   lead: Du har hendelsen når du lagrer. Ingen blir ringt.

@@ -6,8 +6,8 @@ incidents:
     alle: Alle
   water_off:
     unknown: Innmeldaren veit ikkje om vatnet er stengt.
-    'yes': Vatnet er stengt.
-    partly: Vatnet er delvis stengt.
+    'yes': Innmeldaren seier at vatnet er stengt.
+    partly: Innmeldaren seier at vatnet er delvis stengt.
     'no': Vatnet er ikkje stengt, ifølgje meldinga.
   taken: Teken {when} av {name}
   paged: Vakta varsla {when}.
@@ -28,6 +28,10 @@ incidents:
   resolve_source_yes: Lukk dei valde
   resolve_which: Kva for nokre?
   left_off: "Vatnet er framleis stengt"
+  outages: Stengt vatn og varsel no
+  outage_since: Sidan {when}
+  not_announced: Innbyggjarane er ikkje varsla
+  outage: {closure: Stengt vatn, advisory: Kokevarsel, flood: Fare for flaum}
   left_off_since: "Vart ståande stengt då hending {reference} vart lukka {when}"
   water_on_confirm: "Ja, vatnet er på"
   water_on_help: "Har hendinga eit hasteoppdrag, blir påsetjinga meld utført, og driftsmeldinga for oppdraget blir oppdatert med ein gong."
@@ -162,6 +166,10 @@ incident:
   join_words: Bruk det når fleire melder om det same. Alt blir samla i den hendinga du vel.
   join_with: Hending
   join_now: Slå saman
+  nearby_reports: Andre meldingar i nærleiken
+  join_nearby: Slå saman med denne hendinga
+  unannounced: Innbyggjarane er ikkje varsla om at vatnet er stengt.
+  warn_residents: Varsle innbyggjarane
 phoned:
   title: Skriv ned ei telefonmelding
   lead: Du har hendinga når du lagrar. Ingen blir ringde.

@@ -6,7 +6,6 @@ order_notice:
   draft: The public notice is not published
   published: The public notice is published
   unpublished: Shut-offs not yet announced
-  not_done: The shut-off is not marked as done. Check that the water is off, and that the time is right.
   awaits_time: The notice is updated when you confirm the time.
   none: The shut-off has no public notice yet. The draft is ready a few seconds after the time is confirmed.
   review: This draft was made from an order. Check the area and the time. Once published, the notice follows the order automatically.

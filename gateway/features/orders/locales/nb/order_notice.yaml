@@ -6,7 +6,6 @@ order_notice:
   draft: Driftsmeldingen er ikke publisert
   published: Driftsmeldingen er publisert
   unpublished: Stenginger som ikke er varslet
-  not_done: Stengingen er ikke meldt utført. Kontroller at vannet er stengt, og at klokkeslettet stemmer.
   awaits_time: Meldingen oppdateres når du bekrefter tiden.
   none: Stengingen har ingen driftsmelding ennå. Utkastet er klart noen sekunder etter at tiden er bekreftet.
   review: Utkastet er laget fra en bestilling. Kontroller området og tiden. Etter publisering følger meldingen bestillingen av seg selv.

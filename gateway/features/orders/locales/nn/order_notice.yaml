@@ -6,7 +6,6 @@ order_notice:
   draft: Driftsmeldinga er ikkje publisert
   published: Driftsmeldinga er publisert
   unpublished: Stengingar som ikkje er varsla
-  not_done: Stenginga er ikkje meld utført. Kontroller at vatnet er stengt, og at klokkeslettet stemmer.
   awaits_time: Meldinga blir oppdatert når du stadfestar tida.
   none: Stenginga har inga driftsmelding enno. Utkastet er klart nokre sekund etter at tida er stadfesta.
   review: Utkastet er laga frå ei bestilling. Kontroller området og tida. Etter publisering følgjer meldinga bestillinga av seg sjølv.

@@ -118,3 +118,4 @@ sent_message:
   owner_informed: Decision or notice to the owner
   owner_objected: The owner's objection, to the firm
   owner_objected_staff: The owner's objection, to the caseworker
+  repaired_water_off: The water can be turned on after a repair

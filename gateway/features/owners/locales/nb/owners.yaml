@@ -118,3 +118,4 @@ sent_message:
   owner_informed: Vedtak eller varsel til eieren
   owner_objected: Innsigelse fra eieren, til foretaket
   owner_objected_staff: Innsigelse fra eieren, til saksbehandleren
+  repaired_water_off: Vannet kan settes på etter utbedring

@@ -118,3 +118,4 @@ sent_message:
   owner_informed: Vedtak eller varsel til eigaren
   owner_objected: Motsegn frå eigaren, til føretaket
   owner_objected_staff: Motsegn frå eigaren, til saksbehandlaren
+  repaired_water_off: Vatnet kan setjast på etter utbetring

@@ -44,6 +44,16 @@ notice_desk:
   note_help: The rest of the text is added automatically, with advice on what to do.
   other_languages: In Nynorsk and English
   read: Preview
+  extent: Does it apply to the whole area?
+  whole: Yes, the whole area
+  part: No, only a part
+  part_help: Name and draw that part below. The notice stays in effect in the rest of the area.
+  is_partial: This applies only to {area}. The previous notice stays in effect in the rest of the area.
+  ended_parts: 'The notice no longer applies to: {areas}'
+  whole_again: Make it apply there again
+  sms: SMS to residents
+  alone_because: Why are you publishing alone?
+  alone_help: Use this when you cannot reach a colleague. The reason is logged.
   kind:
     planned_closure: Planned shut-off
     acute_closure: The water is shut off

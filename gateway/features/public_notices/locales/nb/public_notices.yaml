@@ -44,6 +44,16 @@ notice_desk:
   note_help: Resten av teksten kommer av seg selv, med råd om hva folk skal gjøre.
   other_languages: På nynorsk og engelsk
   read: Se hvordan den blir
+  extent: Gjelder det hele området?
+  whole: Ja, hele området
+  part: Nei, bare en del
+  part_help: Skriv og tegn den delen nedenfor. I resten av området gjelder meldingen fortsatt.
+  is_partial: Dette gjelder bare {area}. I resten av området gjelder den forrige meldingen fortsatt.
+  ended_parts: 'Meldingen gjelder ikke lenger: {areas}'
+  whole_again: La den gjelde der igjen
+  sms: SMS til innbyggerne
+  alone_because: Hvorfor publiserer du alene?
+  alone_help: Bruk dette når du ikke får tak i en kollega. Grunnen lagres i loggen.
   kind:
     planned_closure: Planlagt stenging
     acute_closure: Vannet er stengt

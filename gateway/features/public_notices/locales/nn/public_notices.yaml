@@ -44,6 +44,16 @@ notice_desk:
   note_help: Resten av teksten kjem av seg sjølv, med råd om kva folk skal gjere.
   other_languages: På nynorsk og engelsk
   read: Sjå korleis ho blir
+  extent: Gjeld det heile området?
+  whole: Ja, heile området
+  part: Nei, berre ein del
+  part_help: Skriv og teikn den delen nedanfor. I resten av området gjeld meldinga framleis.
+  is_partial: Dette gjeld berre {area}. I resten av området gjeld den førre meldinga framleis.
+  ended_parts: 'Meldinga gjeld ikkje lenger: {areas}'
+  whole_again: La henne gjelde der igjen
+  sms: SMS til innbyggjarane
+  alone_because: Kvifor publiserer du åleine?
+  alone_help: Bruk dette når du ikkje får tak i ein kollega. Grunnen blir lagra i loggen.
   kind:
     planned_closure: Planlagd stenging
     acute_closure: Vatnet er stengt

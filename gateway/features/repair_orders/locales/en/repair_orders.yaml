@@ -15,6 +15,7 @@ repair:
   link_too: Fill in below if the owner should also get a link.
   send_notice: Give advance notice
   incident: Following incident {reference}.
+  water_off: The water is off until the fault is repaired. Only the utility may turn it on again.
   issue: Write the order
   again: New order with a new deadline
   text: What must be done, and why?

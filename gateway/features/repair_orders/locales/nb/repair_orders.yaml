@@ -15,6 +15,7 @@ repair:
   link_too: Fyll ut nedenfor hvis eieren også skal få en lenke.
   send_notice: Gi forhåndsvarsel
   incident: Etter hendelse {reference}.
+  water_off: Vannet er stengt til feilen er utbedret. Bare vannverket kan sette det på igjen.
   issue: Skriv pålegget
   again: Nytt pålegg med ny frist
   text: Hva skal gjøres, og hvorfor?

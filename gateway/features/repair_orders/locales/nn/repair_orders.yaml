@@ -15,6 +15,7 @@ repair:
   link_too: Fyll ut nedanfor om eigaren også skal få ei lenkje.
   send_notice: Gi førehandsvarsel
   incident: Etter hending {reference}.
+  water_off: Vatnet er stengt til feilen er utbetra. Berre vassverket kan setje det på igjen.
   issue: Skriv pålegget
   again: Nytt pålegg med ny frist
   text: Kva skal gjerast, og kvifor?

@@ -8,6 +8,14 @@ public_notice:
   retracted: "We reported by mistake that the water was off."
   concerns: "This concerns the shut-off on {starts}."
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
+  ended_in: "This no longer applies to: {areas}."
+  stopped: "You are unsubscribed, and will get no more alerts about the water."
+  another_applies: "The notice about {area} no longer applies to you, but this one does."
+  not_here:
+    closure: "Corrected: The shut-off does not affect {address}"
+    advisory: "Corrected: The boil-water notice does not apply to {address}"
+    flood: "Corrected: The flood warning does not apply to {address}"
+    lead: "The area has been changed to {area}, and your address is outside it."
   planned_closure:
     title: "The water will be shut off: {area}"
     lead: We will shut off the water {period}.

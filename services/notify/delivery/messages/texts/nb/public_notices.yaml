@@ -8,6 +8,14 @@ public_notice:
   retracted: "Vi meldte ved en feil at vannet var stengt."
   concerns: "Dette gjelder stengingen {starts}."
   still_boil: "Kokevarselet gjelder fortsatt: {areas}. Kok det du skal bruke til mat og drikke der."
+  ended_in: "Dette gjelder ikke lenger: {areas}."
+  stopped: "Du er meldt av, og får ikke flere varsler om vannet."
+  another_applies: "Meldingen om {area} gjelder ikke lenger hos deg, men det gjør denne."
+  not_here:
+    closure: "Rettet: Stengingen gjelder ikke {address}"
+    advisory: "Rettet: Kokevarselet gjelder ikke {address}"
+    flood: "Rettet: Flomvarselet gjelder ikke {address}"
+    lead: "Området er endret til {area}, og adressen din er utenfor."
   planned_closure:
     title: "Vannet blir stengt: {area}"
     lead: "Vi stenger vannet {period}."

@@ -8,6 +8,14 @@ public_notice:
   retracted: "Vi melde ved ein feil at vatnet var stengt."
   concerns: "Dette gjeld stenginga {starts}."
   still_boil: "Kokevarselet gjeld framleis: {areas}. Kok det du skal bruke til mat og drikke der."
+  ended_in: "Dette gjeld ikkje lenger: {areas}."
+  stopped: "Du er meld av, og får ikkje fleire varsel om vatnet."
+  another_applies: "Meldinga om {area} gjeld ikkje lenger hos deg, men det gjer denne."
+  not_here:
+    closure: "Retta: Stenginga gjeld ikkje {address}"
+    advisory: "Retta: Kokevarselet gjeld ikkje {address}"
+    flood: "Retta: Flaumvarselet gjeld ikkje {address}"
+    lead: "Området er endra til {area}, og adressa di er utanfor."
   planned_closure:
     title: "Vatnet blir stengt: {area}"
     lead: "Vi stengjer vatnet {period}."

@@ -1,4 +1,4 @@
-"""The geometry and default name of a notice's area. Positions are in degrees."""
+"""The geometry and default name of an outage's area. Positions are in degrees."""
 
 from __future__ import annotations
 
@@ -33,6 +33,12 @@ def around(lat: float | None, lon: float | None, metres: int) -> list[Ring]:
 def covers(rings: Sequence[Ring], lat: float, lon: float) -> bool:
     """Return whether any of the polygons contains the point."""
     return any(contains([(at["lon"], at["lat"]) for at in ring], (lon, lat)) for ring in rings)
+
+
+def encloses(outer: Sequence[Ring], inner: Sequence[Ring]) -> bool:
+    """Return whether `outer` has every corner of `inner`."""
+    corners = [at for ring in outer for at in ring]
+    return all(at in corners or covers(outer, at["lat"], at["lon"]) for x in inner for at in x)
 
 
 def overlap(one: Sequence[Ring], other: Sequence[Ring]) -> bool:

@@ -1,0 +1,96 @@
+"""What a subscriber is sent about an outage: what has changed at their address."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from services.chassis.i18n import LANGUAGES, Language
+from services.chassis.messages import version_of
+from services.notify.delivery import links
+from services.notify.delivery.messages.catalogue import word
+from services.notify.public_notices.model import PublicNotice, Subscription
+from services.notify.public_notices.rules import RULES
+from services.notify.public_notices.situation import Situation, with_others
+
+UNKNOWN = "?"
+"""The mark of an address whose last message was not sent, or was sent by an earlier release."""
+_LEFT = "left"
+"""The mark of an address that is no longer in the area, and so gets nothing more."""
+
+
+@dataclass(frozen=True)
+class Alert:
+    """A message to subscribers, by language."""
+
+    notice_id: str
+    title: dict[str, str]
+    lead: dict[str, str]
+    advice: dict[str, str]
+    note: dict[str, str]
+    mark: str
+    """An address is not sent two alerts in a row with the same mark."""
+
+    def values(self, language: Language, *, is_sms: bool) -> dict[str, str]:
+        note = self.note.get(language) or self.note.get("nb", "")
+        lead = self.lead[language]
+        return {
+            "title": self.title[language],
+            "lead": " ".join([lead, *note.split()]) if is_sms else lead,
+            "advice": self.advice[language],
+            "note": note,
+            "link": links.contractor(f"/driftsmeldinger/{self.notice_id}"),
+        }
+
+
+def of_notice(notice: PublicNotice) -> Alert:
+    mark = version_of({name: getattr(notice, name) for name in ("title", "lead", "note")})
+    title = _corrected(notice.title) if notice.correction else notice.title
+    return Alert(notice.notice_id, title, notice.lead, notice.advice, notice.note, mark)
+
+
+def for_address(situation: Situation, to: Subscription) -> Alert | None:
+    """Return the alert for an address, or None if it has nothing new."""
+    notice, state = situation.notice, situation.state
+    last, phase = to.last_sent.get(notice.outage_id or ""), state.phase_at(to.lat, to.lon)
+    if phase in ("planned", "off") and not RULES[notice.kind].ends_matter:
+        alert = of_notice(notice)
+        here = [x for x in situation.others_named if x.state.phase_at(to.lat, to.lon) == "off"]
+        alert = replace(alert, lead=with_others(notice, alert.lead, here))
+    elif last in (None, _LEFT):
+        return None
+    else:
+        alert = _with_what_remains(situation, to, _ending(situation, to))
+    return None if alert.mark == last else alert
+
+
+def _ending(situation: Situation, to: Subscription) -> Alert:
+    notice, state = situation.notice, situation.state
+    if RULES[notice.kind].ends_matter or not state.is_in_force:
+        return of_notice(notice)
+    if part := state.ending_at(to.lat, to.lon):
+        ending = situation.work.session.get_one(PublicNotice, part.source_id)
+        return replace(of_notice(ending), mark=_LEFT)
+    title = _words(f"not_here.{RULES[notice.kind].outage}", address=to.address)
+    lead = _words("not_here.lead", area=notice.area)
+    return Alert(notice.notice_id, title, lead, dict.fromkeys(lead, ""), {}, _LEFT)
+
+
+def _with_what_remains(situation: Situation, to: Subscription, ending: Alert) -> Alert:
+    """Name the address's other outages. One of the same kind replaces the good news."""
+    notice, kind = situation.notice, RULES[situation.notice.kind].outage
+    here = [x for x in situation.others if x.state.phase_at(to.lat, to.lon) in ("planned", "off")]
+    same = [x for x in here if RULES[x.notice.kind].outage == kind and x.state.phase == "off"]
+    if not same:
+        return replace(ending, lead=with_others(notice, ending.lead, here))
+    other = same[0].notice
+    start = _words("another_applies", area=notice.area)
+    lead: dict[str, str] = {each: f"{start[each]} {other.lead[each]}" for each in LANGUAGES}
+    return Alert(other.notice_id, other.title, lead, other.advice, other.note, ending.mark)
+
+
+def _corrected(title: dict[str, str]) -> dict[str, str]:
+    return {each: word("public_notice.corrected", each, title=title[each]) for each in LANGUAGES}
+
+
+def _words(key: str, **values: str) -> dict[str, str]:
+    return {each: word(f"public_notice.{key}", each, **values) for each in LANGUAGES}

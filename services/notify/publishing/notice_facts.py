@@ -1,0 +1,87 @@
+"""Record what a notice that staff publish says as facts about its outage."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
+from services.notify.contract.errors import PublicNoticeOvertaken
+from services.notify.contract.subscription_errors import ShutOffNotConfirmed
+from services.notify.contract.types.public_notices import Extent
+from services.notify.incidents import water
+from services.notify.incidents.locked_incident import LockedIncident
+from services.notify.outages import areas
+from services.notify.outages import store as outages
+from services.notify.outages.model import Outage
+from services.notify.outages.recording import changing
+from services.notify.public_notices.model import PublicNotice
+from services.notify.public_notices.rules import RULES
+from services.notify.publishing.shut_offs import SCHEDULED, current_notice
+
+
+def set_extent(
+    work: Work, draft: PublicNotice, before: PublicNotice, extent: Extent | None
+) -> None:
+    """Decide whether an ending is for the whole area. Raises InvalidRequest for an unclear part."""
+    if not RULES[draft.kind].ends_matter:
+        draft.extent = extent if extent == "whole" else None
+        return
+    shapes = outages.state_of(work.session, before.outage_id).shapes
+    is_smaller = bool(draft.shapes and shapes) and not areas.encloses(draft.shapes, shapes)
+    draft.extent = "whole" if draft.correction else extent or ("part" if is_smaller else "whole")
+    if draft.extent == "part" and shapes and not is_smaller:
+        raise InvalidRequest(errors=[FieldError(field="shapes", code="draw_the_part")])
+    if draft.extent == "part" and draft.area == before.area:
+        raise InvalidRequest(errors=[FieldError(field="area", code="name_the_part")])
+    if extent == "whole" and is_smaller and not draft.correction:
+        raise InvalidRequest(errors=[FieldError(field="extent", code="drawn_as_part")])
+    if extent == "whole" and not draft.correction:
+        draft.area, draft.shapes = before.area, list(shapes)
+
+
+def outage_of(work: Work, draft: PublicNotice) -> Outage:
+    """Return the outage that a draft is about, adding one for a new disruption.
+
+    Raises PublicNoticeOvertaken if the water has come back since a closure was drafted, and
+    ShutOffNotConfirmed if its order has no time.
+    """
+    session, kind = work.session, RULES[draft.kind].outage
+    known = session.get(Outage, draft.outage_id) if draft.outage_id else None
+    if known and known.kind == kind:
+        if draft.follows is None and known.phase not in SCHEDULED:
+            raise ShutOffNotConfirmed
+        return known
+    if known and known.matter == draft.matter:
+        known.matter = draft.order_id = None
+    if kind != "closure" or not draft.incident:
+        return outages.add(session, draft.utility, kind)
+    incident = LockedIncident.load(work, draft.incident)
+    own = water.outages_of(session, incident.row)
+    for each in own:
+        since = outages.state_of(session, each.id).since
+        if each.phase == "restored" and since and draft.written_at and since.at > draft.written_at:
+            raise PublicNoticeOvertaken
+    for each in own:
+        other = current_notice(work, each)
+        if each.phase in SCHEDULED and (other is None or other.published_at is None):
+            if other:
+                session.delete(other)
+            draft.order_id = each.order_id
+            return each
+    return water.add_outage(work, incident.row)
+
+
+def record(work: Work, outage: Outage, notice: PublicNotice) -> None:
+    kind = RULES[notice.kind].fact
+    outage.matter = notice.matter
+    with changing(work, outage, "notice", notice.notice_id) as change:
+        state = change.state
+        if notice.is_partial:
+            change.add_fact("on", part=notice.area, shapes=notice.shapes)
+            return
+        is_known = kind == state.phase or (kind, state.phase) == ("planned", "off")
+        is_ending = RULES[notice.kind].ends_matter
+        change.add_fact("area" if is_known else kind, shapes=[] if is_ending else notice.shapes)
+        for each in state.ended if notice.extent == "whole" and not is_ending else ():
+            change.add_fact("undone", part=each.part)
+        if outage.order_id is None and not is_ending:
+            outage.starts_at = notice.starts_at

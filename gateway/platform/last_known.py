@@ -24,12 +24,13 @@ class LastKnown(Generic[Answer]):
         self._seconds = seconds
         self._asked_at = float("-inf")
         self._asking = asyncio.Lock()
+        self._fetch: asyncio.Task[None] | None = None
         self.last = initial
         """The cached value; reading it never triggers a fetch."""
 
     async def get(self) -> Answer:
         """Return the value, refreshing it if stale. On failure or timeout, return the previous
-        value.
+        value. A reply that comes after the timeout is still stored.
 
         Concurrent callers wait for the same refresh: after a change all open pages reload at once,
         and only once, so they must not get the old value.
@@ -37,9 +38,15 @@ class LastKnown(Generic[Answer]):
         async with self._asking:
             if clock.monotonic() - self._asked_at > self._seconds:
                 self._asked_at = clock.monotonic()
-                answer = await or_none(self._request(), within=MAX_WAIT)
-                self.last = self.last if answer is None else answer
+                if self._fetch:
+                    self._fetch.cancel()  # its reply may be older than the next
+                self._fetch = asyncio.create_task(self._refresh())
+                await asyncio.wait([self._fetch], timeout=MAX_WAIT)
         return self.last
+
+    async def _refresh(self) -> None:
+        answer = await or_none(self._request())
+        self.last = self.last if answer is None else answer
 
     def expire(self) -> None:
         """Mark the value as stale, so that the next `get` fetches it."""

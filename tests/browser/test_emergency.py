@@ -12,7 +12,7 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
 TALLEST = 1975
-"""The maximum page height in pixels at a width of 390 px."""
+"""The maximum page height in pixels at a width of 390 px, without current outages."""
 
 
 def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
@@ -21,7 +21,8 @@ def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
     firm = new_client(viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
     page = firm.page
     firm.log_in(*FIRM_ADMIN, at="/akutt")
-    assert page.evaluate("document.querySelector('.foot').offsetTop") <= TALLEST
+    height = "document.querySelector('.foot').offsetTop - driftsmeldinger.offsetHeight"
+    assert page.evaluate(height) <= TALLEST
     look(page, "emergency-form")
     page.get_by_label("Undergraving").check()
     firm.press("Bruk min posisjon")

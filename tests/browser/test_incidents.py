@@ -15,9 +15,9 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
 
-def report(testbed: Description, address: str, text: str, **place: object) -> str:
+def report(testbed: Description, ip: str, text: str, **place: object) -> str:
     """Report an emergency from the IP address and return its reference."""
-    with Visitor(testbed, address=address) as visitor:
+    with Visitor(testbed, address=ip) as visitor:
         taken = visitor.post(
             "/emergencies",
             {
@@ -89,7 +89,14 @@ def test_report_taken_by_phone_is_recorded_without_paging_anyone(
 def test_five_reports_become_one_incident_with_residents_warned_in_twelve_taps(new_client, testbed):
     words = f"Lekkasje {seeded.word(12)}"
     first, *_ = (
-        report(testbed, f"127.0.45.{n + 1}", f"{words} {n}", lat=60.31 + n / 5000, lon=5.21)
+        report(
+            testbed,
+            f"127.0.45.{n + 1}",
+            f"{words} {n}",
+            address="Nattveien 3",
+            lat=60.31 + n / 5000,
+            lon=5.21,
+        )
         for n in range(5)
     )
     duty = new_client("operator", viewport=SIZES[0])
@@ -111,10 +118,10 @@ def test_five_reports_become_one_incident_with_residents_warned_in_twelve_taps(n
 
     duty.open("/hendelser")
     expect(page.locator("li.item", has_text=words)).to_have_count(1)
-    expect(page.locator("[aria-labelledby=naa]")).to_contain_text("Stengt vann: Eksempelveien")
+    expect(page.locator("[aria-labelledby=naa]")).to_contain_text("Stengt vann: Nattveien")
     visitor = new_client(viewport=SIZES[0])
     visitor.open("/akutt")
-    expect(visitor.page.locator("#driftsmeldinger")).to_contain_text("stengt: Eksempelveien")
+    expect(visitor.page.locator("#driftsmeldinger")).to_contain_text("stengt: Nattveien")
     look(visitor.page, "natt-7-akutt")
     duty.open(f"/hendelser/{first}")
     page.locator("#lukk summary").click()
@@ -122,4 +129,4 @@ def test_five_reports_become_one_incident_with_residents_warned_in_twelve_taps(n
     page.select_option("[name=cause]", index=1)
     page.fill("#f-note", "Tettet")
     page.locator("#lukk button").click()
-    expect(page.locator("main")).not_to_contain_text("Stengt vann: Eksempelveien")
+    expect(page.locator("main")).not_to_contain_text("Stengt vann: Nattveien")

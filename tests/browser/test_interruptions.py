@@ -107,7 +107,7 @@ def be_late(desk: Driver, form: Form, town: Town, text: str) -> None:
     town.close()
     desk.window.page.click(form.button)
     desk.window.settle()
-    expect(desk.window.page.get_by_role("alert")).to_contain_text("Saken kan ha endret seg")
+    expect(desk.window.page.get_by_role("alert")).to_contain_text("Saken er avsluttet")
     expect(desk.window.page.locator("main")).to_contain_text(text)
     town.reopen()
     desk.window.open(desk.path)

@@ -110,7 +110,7 @@ def test_two_colleagues_answering_one_letter_lose_nothing(
     expect(ada.page.locator("#mangler .item").nth(1)).to_contain_text("Besvart")
     items.nth(1).locator("[name$='.value']").fill("40")
     mons.press("Send svar")
-    expect(mons.page.get_by_role("alert")).to_contain_text("En kollega har svart")
+    expect(mons.page.get_by_role("alert")).to_contain_text("Svar på mangelbrev · Ada")
     expect(items.nth(1)).to_contain_text("Ada sitt svar")
     expect(items.nth(1).locator("textarea")).to_have_value("Mons sitt svar")
     mons.press("Send svar")
@@ -124,7 +124,7 @@ def test_two_colleagues_answering_one_letter_lose_nothing(
     expect(ada.page.locator("#hode")).to_contain_text("Ettersendt")
     expect(ada.page.get_by_role("button", name="Send svar")).to_have_count(0)
     mons.press("Send svar")
-    expect(mons.page.get_by_role("alert")).to_contain_text("En kollega har svart")
+    expect(mons.page.get_by_role("alert")).to_contain_text("Svar på mangelbrev · Ada")
     expect(mons.page.locator("[name=text]")).to_have_value("Det siste, fra Mons")
 
 

@@ -153,7 +153,7 @@ def test_colleagues_earlier_change_does_not_discard_typed_text(
         colleague.log_in(*STAFF["approver"])
         colleague.act(case, "close", reason="Ferdig")
     staff.page.click('form[action$="/avslutt"] [type=submit]')
-    expect(staff.page.get_by_role("alert")).to_contain_text("Saken kan ha endret seg")
+    expect(staff.page.get_by_role("alert")).to_contain_text("Saken er avsluttet")
     for _ in range(2):
         expect(staff.page.locator("main .typed")).to_contain_text("det ble ikke sendt")
         expect(staff.page.locator("main .typed")).to_contain_text(WORDS)

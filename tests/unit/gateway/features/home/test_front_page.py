@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 from httpx import AsyncClient
 
+from gateway.platform import last_known
 from gateway.platform.last_known import LastKnown
 from gateway.platform.rpc import ServiceUnavailable
 from services.cases.contract.operations.catalogue import ListCaseTypes
@@ -71,3 +72,18 @@ async def test_an_article_leaves_the_front_page_after_a_year(
     bus.answer(ListNews, news := post("Ny VA-norm"))
     set_clock(news.items[0].published_at + timedelta(days=days))
     assert ("Ny VA-norm" in (await client.get("/")).text) == is_shown
+
+
+async def test_reply_that_comes_too_late_for_one_page_serves_the_next(monkeypatch):
+    monkeypatch.setattr(last_known, "MAX_WAIT", 0)
+    replied = asyncio.Event()
+
+    async def ask():
+        await replied.wait()
+        return "new"
+
+    known = LastKnown(ask, 60, "old")
+    assert await known.get() == "old"
+    replied.set()
+    await asyncio.sleep(0)
+    assert await known.get() == "new"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -71,14 +70,11 @@ def without_cancelled(entries: Iterable[CalendarEntry]) -> list[CalendarEntry]:
 
 def in_pairs(waiting: list[OrderView]) -> list[tuple[OrderView, OrderView | None]]:
     """Return waiting orders, each shut-off with the turn-on that its confirmation covers."""
-    sent: defaultdict[tuple[str, str], list[OrderView]] = defaultdict(list)
-    for each in waiting:
-        if each.status == "sent" and each.window:
-            sent[each.case.case_id, each.kind].append(each)
+    sent = [each for each in waiting if each.status == "sent" and each.window]
+    offs = {each.order_id for each in sent if each.kind == "shut_off"}
     turn_ons = {
-        offs[0].order_id: ons[0]
-        for (case_id, kind), offs in sent.items()
-        for ons in [sent.get((case_id, "turn_on"), [])]
-        if kind == "shut_off" and len(offs) == len(ons) == 1
+        each.outage_ids[0]: each
+        for each in sent
+        if each.kind == "turn_on" and len(each.outage_ids) == 1 and each.outage_ids[0] in offs
     }
     return [(x, turn_ons.get(x.order_id)) for x in waiting if x not in turn_ons.values()]

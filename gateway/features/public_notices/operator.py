@@ -106,7 +106,9 @@ async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
 @router.get("/driftsmeldinger/{notice_id}/endre")
 async def show_draft(request: Request, caller: Writer, notice_id: str) -> Response:
     draft = await _find(caller, notice_id)
-    if draft.published_at:  # by a colleague, if this redisplays a refused form
+    if draft.published_at and request.method == "GET":
+        return redirect(f"/driftsmeldinger/{notice_id}")
+    if draft.published_at:  # by a colleague, while the form was open
         return await show_notice(request, caller, notice_id)
     return await _show_form(
         request,

@@ -10,7 +10,6 @@ from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash, same
 from services.notify.delivery.model.deliveries import Attempt, Delivery
-from services.notify.directory.model import Utility
 from services.notify.outages.areas import Ring
 from services.notify.public_notices.alert_texts import UNKNOWN
 from services.notify.public_notices.model import PublicNotice, Subscription
@@ -103,8 +102,8 @@ def expire_alerts(session: Session, notice: PublicNotice, replaced: str, at: dat
 
 def lock_by_mobile(session: Session, mobile: str) -> list[Sequence[Subscription]]:
     """Lock and return a number's subscriptions at each utility where it has any."""
-    keys = [key_of(each, mobile) for each in session.scalars(select(Utility.utility))]
-    return [own for key in sorted(keys) if (own := lock_all(session, key))]
+    keys = session.scalars(select(Subscription.recipient_key).where(Subscription.mobile == mobile))
+    return [own for key in sorted(set(keys)) if (own := lock_all(session, key))]
 
 
 def erase(session: Session, rows: Sequence[Subscription]) -> None:

@@ -266,11 +266,15 @@ class Office:
         notice.writer_id, notice.written_by, notice.correction = "writer", "Wenche", False
         notice.written_at, notice.shown_until = clock.now() - approval.CALL_AFTER, None
         resident = SimpleNamespace(recipient_key="r", language="nb", email=OUTSIDER, mobile="")
+        notice.kind, notice.outage_id = "acute_closure", "outage"
+        resident.lat, resident.lon, resident.last_sent = 60.0, 5.0, {}
+        off = SimpleNamespace(phase_at=lambda *_: "off")
         with self._work() as work:
             approval.request_release(work, notice)
             approval.call_next_approver(work, notice)
-            release._send_by_mail(work, notice, to_firms=True)
-            alerts._queue(work, notice, [resident])
+            release._send_by_mail(work, notice, said, to_firms=True)
+            situation = SimpleNamespace(work=work, notice=notice, state=off, others_named=[])
+            alerts._queue(situation, [resident])
             article = News(utility=self.utility, slug="nytt", title=said, lead=said)
             article.professions = ["rorlegger"]
             news_mail.begin(work, article)

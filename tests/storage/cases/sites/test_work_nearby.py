@@ -166,7 +166,7 @@ def test_only_the_shut_off_that_is_done_leaves_the_water_off_for_its_own_utility
     assert sites(driver, OTHER_STAFF) == []
     driver.request(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
     driver.later(days=31)
-    assert sites(driver) == []
+    assert len(sites(driver)) == 1, "time does not turn the water on"
 
 
 def test_an_urgent_order_is_shown_until_the_day_after_it_is_done(driver):

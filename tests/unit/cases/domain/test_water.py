@@ -21,18 +21,23 @@ class Order:
     kind: OrderKind
     status: OrderStatus
     starts_at: datetime | None
+    outage_ids: tuple[str, ...] = ("own",)
+    id: str = "own"
     log: list[OrderEntry] = field(default_factory=list)
 
 
-@pytest.mark.parametrize(("other", "needless"), [("sent", False), ("rejected", True)])
-def test_turn_on_is_needed_while_any_shut_off_is_active(other: OrderStatus, needless: bool) -> None:
-    orders = [Order("shut_off", status, THURSDAY) for status in ("cancelled", other)]
-    assert Water(orders).awaits_shut_off is not needless
-
-
-def test_plan_is_backwards_only_if_the_shut_off_is_later() -> None:
-    on = Order("turn_on", "sent", THURSDAY)
-    assert Water([on, Order("shut_off", "sent", FRIDAY)]).is_planned_backwards
-    assert not Water([on]).is_planned_backwards
-    assert not Water([Order("shut_off", "sent", THURSDAY)]).is_planned_backwards
-    assert not Water([on, Order("shut_off", "sent", None)]).is_planned_backwards
+@pytest.mark.parametrize(
+    ("status", "starts_at", "outage", "awaits", "is_backwards"),
+    [
+        ("sent", THURSDAY, "own", True, False),
+        ("sent", None, "own", True, False),
+        ("sent", FRIDAY, "own", True, True),
+        ("cancelled", FRIDAY, "own", False, False),
+        ("rejected", FRIDAY, "own", False, False),
+        ("sent", FRIDAY, "another", False, False),
+    ],
+)
+def test_a_turn_on_waits_only_for_its_own_shut_off(status, starts_at, outage, awaits, is_backwards):
+    on = Order("turn_on", "sent", THURSDAY, id="on")
+    water = Water([on, Order("shut_off", status, starts_at, (outage,), outage)])
+    assert (water.awaits_shut_off(on), water.is_backwards(on)) == (awaits, is_backwards)

@@ -204,7 +204,8 @@ async def test_incident_from_notify_is_read_with_hazards_water_and_reporter(
         client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"}
     )
     assert (
-        "Kritisk hendelse. Fare: strøm, undergraving. Vannet er stengt. Eksempelveien 14. "
+        "Kritisk hendelse. Fare: strøm, undergraving. "
+        "Innmelderen sier at vannet er stengt. Eksempelveien 14. "
         "Meldt av rørlegger. Vannet spruter opp av gaten. Trykk 1"
     ) in received.text
     assert ">Kritisk hendelse." in received.text, "nobody has asked for this call"

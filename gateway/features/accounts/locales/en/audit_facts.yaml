@@ -230,6 +230,7 @@ audit:
     wanted: Requested
     warn_days: Days until warning
     wasted: Wasted trip
+    water_off_after: Water still off after
     what: What
     when: When
     why: Cause

@@ -230,6 +230,7 @@ audit:
     wanted: Ønsket
     warn_days: Dager til varsel
     wasted: Bomtur
+    water_off_after: Vannet er fortsatt stengt etter
     what: Hva
     when: Når
     why: Årsak

@@ -230,6 +230,7 @@ audit:
     wanted: Ønskt
     warn_days: Dagar til varsel
     wasted: Bomtur
+    water_off_after: Vatnet er framleis stengt etter
     what: Kva
     when: Når
     why: Årsak

@@ -66,8 +66,8 @@ async def test_early_turn_on_is_named_in_the_heading(client: AsyncClient, bus: B
 
 
 async def test_confirmation_shows_the_turn_on(client: AsyncClient, bus: Bus) -> None:
-    shut_off = order("B-2", TUESDAY)
-    earlier, own = order("B-1", MONDAY, kind="turn_on"), order("B-3", WEDNESDAY, kind="turn_on")
+    shut_off = order("B-2", TUESDAY, outage_ids=["B-2"])
+    earlier, own = turn_on("B-1", "B-0"), turn_on("B-3", "B-2", day=WEDNESDAY)
     show_case(bus, orders=[earlier, shut_off, own])
     bus.answer(GetOrder, shut_off)
     page = (await client.get("/bestillinger/B-2", headers=by_cookie("kari"))).text
@@ -91,43 +91,19 @@ async def test_no_other_days_are_looked_up_when_it_is_too_late_to_change(as_firm
     )
 
 
-def logged(hour, kind, status="planned", day=MONDAY):
-    """Build an order whose only log entry is at this hour."""
-    entry = {
-        "at": datetime(2026, 9, 1, hour, tzinfo=OSLO),
-        "action": "place",
-        "status": status,
-        "by": "Kari",
-    }
-    return order(f"{kind}-{hour}", day, kind=kind, status=status, log=[entry])
+def turn_on(number, *outages, day=MONDAY, **own):
+    return order(number, day, kind="turn_on", outage_ids=outages, **own)
 
 
-def test_a_shut_off_ends_with_a_completed_turn_on_only_if_it_was_carried_out():
-    off, planned, done = (
-        logged(8, "shut_off", "done"),
-        logged(9, "turn_on"),
-        logged(10, "turn_on", "done"),
-    )
-    assert following_turn_on(off, [off, planned, done]) == done
-    coming = logged(8, "shut_off")
-    assert following_turn_on(coming, [coming, done, planned]) == planned
-
-
-@pytest.mark.parametrize(("day", "is_shared"), [(MONDAY, True), (TUESDAY, False)])
-def test_shut_offs_share_a_turn_on_only_on_the_same_day(day, is_shared):
-    first, second, on = (
-        logged(8, "shut_off"),
-        logged(9, "shut_off", day=day),
-        logged(9, "turn_on", day=day),
-    )
-    assert (following_turn_on(first, [first, second, on]) == on) == is_shared
-
-
-def test_each_turn_on_belongs_to_its_own_shut_off():
-    orders = [logged(hour, kind) for hour in (8, 9) for kind in ("shut_off", "turn_on")]
-    assert [preceding_shut_off(each, orders) for each in orders[1::2]] == orders[::2]
+def test_orders_are_paired_by_their_outage():
+    first, second, third = (order(each, status="sent", outage_ids=[each]) for each in "123")
+    shared, own = turn_on("4", "1", "2", status="sent"), turn_on("5", "3", status="sent")
+    orders = [first, second, third, turn_on("6", "3", status="cancelled"), own, shared]
+    assert [following_turn_on(each, orders) for each in orders[:3]] == [shared, shared, own]
+    assert [preceding_shut_off(each, orders) for each in orders[3:5]] == [None, third]
+    assert in_pairs([first, third, own, shared]) == [(first, None), (third, own), (shared, None)]
 
 
 def test_a_turn_on_without_a_time_is_confirmed_separately():
-    off, on = order(status="sent"), order("B-2", kind="turn_on", status="sent", window=None)
+    off, on = order(status="sent"), turn_on("B-2", "B-1", status="sent", window=None)
     assert in_pairs([off, on]) == [(off, None), (on, None)]

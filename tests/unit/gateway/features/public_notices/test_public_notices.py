@@ -99,7 +99,8 @@ async def test_corrected_notice_is_marked_below_its_correction(
 
 async def test_a_published_notice_cannot_be_edited(as_staff, bus):
     bus.answer(GetPublicNotice, PublicNotices(items=[notice("1", "Kok vannet")]))
-    assert (await as_staff.get("/driftsmeldinger/1/endre")).status_code == 404
+    page = await as_staff.get("/driftsmeldinger/1/endre")
+    assert page.headers["location"] == "/driftsmeldinger/1"
 
 
 async def test_an_unreadable_area_is_explained(as_staff):

@@ -110,4 +110,5 @@ class FrontPageCache:
         )
         since = clock.now() - NEWS_AGE
         recent = [each for each in news.items if each.published_at and each.published_at > since]
-        return FrontPage(notices.items, recent, seminars.items, types.items)
+        endings_last = sorted(notices.items, key=lambda each: each.starts_at is None)
+        return FrontPage(endings_last, recent, seminars.items, types.items)

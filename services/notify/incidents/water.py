@@ -17,6 +17,7 @@ from services.notify.outages.rules import Fact
 from services.notify.public_notices import store as public_notices
 
 MAX_CIRCLES = 10
+MAX_NAME_LENGTH = 200
 
 
 def with_parts(session: Session, incident: Incident) -> list[Incident]:
@@ -75,9 +76,18 @@ def area_of(session: Session, outage: Outage, metres: int) -> list[areas.Ring]:
     return [ring for at in points for ring in areas.around(*at, metres)][:MAX_CIRCLES]
 
 
+def name_of(session: Session, outage: Outage) -> str:
+    """Return the affected streets of the outage's incident, or else its or the order's street."""
+    for each in incidents.with_outage(session, outage.id):
+        whole = with_parts(session, each)[0]
+        streets = ", ".join(whole.facts.get("streets", "").splitlines())[:MAX_NAME_LENGTH]
+        street = areas.street_of(whole.report["place"].get("address", "")) or whole.reference
+        return streets or (outage.place if outage.order_id else street)
+    return outage.place
+
+
 def add_outage(work: Work, incident: Incident) -> Outage:
-    place = areas.street_of(incident.report["place"].get("address", "")) or incident.reference
-    outage = store.add(work.session, incident.utility, place=place, is_tracked=True)
+    outage = store.add(work.session, incident.utility, is_tracked=True)
     incident.outage_ids = [*incident.outage_ids, outage.id]
     return outage
 

@@ -27,7 +27,7 @@ class Outage(Base):
     utility: Mapped[str]
     kind: Mapped[OutageKind] = mapped_column(Text)
     place: Mapped[str] = mapped_column(default="")
-    """The street of its order or incident."""
+    """The street of its order."""
     phase: Mapped[str] = mapped_column(default="")
     """`rules.phase_of` after the latest change, stored so that lists can filter on it."""
     is_tracked: Mapped[bool] = mapped_column(default=False)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from services.chassis.i18n import LANGUAGES, Language
@@ -12,6 +13,8 @@ from services.notify.public_notices.model import PublicNotice, Subscription
 from services.notify.public_notices.rules import RULES
 from services.notify.public_notices.situation import Situation, with_others
 
+REMEMBERED = 50
+"""The number of outages for which an address's last alert is stored."""
 UNKNOWN = "?"
 """The mark of an address whose last message was not sent, or was sent by an earlier release."""
 _LEFT = "left"
@@ -29,6 +32,10 @@ class Alert:
     note: dict[str, str]
     mark: str
     """An address is not sent two alerts in a row with the same mark."""
+
+    @property
+    def fingerprint(self) -> str:
+        return version_of({"title": self.title, "lead": self.lead})
 
     def values(self, language: Language, *, is_sms: bool) -> dict[str, str]:
         note = self.note.get(language) or self.note.get("nb", "")
@@ -48,7 +55,24 @@ def of_notice(notice: PublicNotice) -> Alert:
     return Alert(notice.notice_id, title, notice.lead, notice.advice, notice.note, mark)
 
 
-def for_address(situation: Situation, to: Subscription) -> Alert | None:
+def for_recipient(situation: Situation, own: Sequence[Subscription]) -> Iterator[Alert]:
+    """Yield what is new at a recipient's addresses, each text once, and mark it as sent.
+
+    If there are several addresses, an alert names those that it is about.
+    """
+    found: list[tuple[Alert, str]] = []
+    for to in own:
+        if alert := _for_address(situation, to):
+            newest = sorted(to.last_sent.items())[-REMEMBERED:]
+            to.last_sent = {**dict(newest), situation.notice.outage_id or "": alert.mark}
+            found.append((replace(alert, mark=""), to.address))
+    for alert in {x.fingerprint: x for x, _ in found}.values():
+        start = _words("at", addresses=", ".join(at for each, at in found if each == alert))
+        lead: dict[str, str] = {each: f"{start[each]} {alert.lead[each]}" for each in LANGUAGES}
+        yield replace(alert, lead=lead) if len(own) > 1 else alert
+
+
+def _for_address(situation: Situation, to: Subscription) -> Alert | None:
     """Return the alert for an address, or None if it has nothing new."""
     notice, state = situation.notice, situation.state
     last, phase = to.last_sent.get(notice.outage_id or ""), state.phase_at(to.lat, to.lon)
@@ -83,7 +107,7 @@ def _with_what_remains(situation: Situation, to: Subscription, ending: Alert) ->
     if not same:
         return replace(ending, lead=with_others(notice, ending.lead, here))
     other = same[0].notice
-    start = _words("another_applies", area=notice.area)
+    start = _words("another_applies")
     lead: dict[str, str] = {each: f"{start[each]} {other.lead[each]}" for each in LANGUAGES}
     return Alert(other.notice_id, other.title, lead, other.advice, other.note, ending.mark)
 

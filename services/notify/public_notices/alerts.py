@@ -11,7 +11,6 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from services.chassis.db.work import Work
-from services.chassis.messages import version_of
 from services.chassis.wake import wake
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
@@ -30,8 +29,6 @@ from services.notify.settings import text_hours
 AT_ONCE = 20
 """Subscriptions per batch."""
 MAX_QUEUED = 10
-REMEMBERED = 50
-"""The number of outages for which an address's last alert is stored."""
 STUCK_AFTER = timedelta(minutes=5)
 """When an unsent alert stops holding back the next batch, so an SMS outage does not stop mail."""
 URGENT = frozenset({"acute_closure", "boil_water", "flood"})
@@ -105,24 +102,22 @@ def _wait_until(notice: PublicNotice, now: datetime) -> datetime | None:
 
 
 def _queue(situation: Situation, near: Sequence[Subscription]) -> None:
-    """Queue what is new at each address. A recipient gets the same text only once."""
+    """Queue what is new for the recipients of these subscriptions."""
     work, notice = situation.work, situation.notice
     latest = work.now + DEFAULT_LIFETIME
-    for to in near:
-        if (alert := alert_texts.for_address(situation, to)) is None:
-            continue
-        newest = sorted(to.last_sent.items())[-REMEMBERED:]
-        to.last_sent = {**dict(newest), notice.outage_id or "": alert.mark}
-        queue_message(
-            work,
-            subscribers.ALERT,
-            [_addressed(to)],
-            partial(alert.values, is_sms=bool(to.mobile)),
-            about=f"{notice.notice_id}:{version_of(alert.title)}",
-            others_follow=True,
-            expires_at=min(notice.shown_until or latest, latest),
-            utility=notice.utility,
-        )
+    for key in dict.fromkeys(each.recipient_key for each in near):
+        own = subscribers.confirmed(work.session, key)
+        for alert in alert_texts.for_recipient(situation, own):
+            queue_message(
+                work,
+                subscribers.ALERT,
+                [_addressed(own[0])],
+                partial(alert.values, is_sms=bool(own[0].mobile)),
+                about=f"{notice.notice_id}:{alert.fingerprint}",
+                others_follow=True,
+                expires_at=min(notice.shown_until or latest, latest),
+                utility=notice.utility,
+            )
 
 
 def _addressed(row: Subscription) -> Recipient:

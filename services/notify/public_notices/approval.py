@@ -63,7 +63,8 @@ def call_next_approver(work: Work, draft: PublicNotice) -> bool:
 
     Returns whether a reminder was queued.
     """
-    if draft.written_at is None:
+    before = work.session.get(PublicNotice, draft.follows) if draft.follows else None
+    if draft.written_at is None or (before and before.followed_at):
         return False
     calls = min((work.now - draft.written_at) // CALL_AFTER, MAX_CALLS)
     on_call = roster.roster(work.session, draft.utility, work.now).holders(work.now).values()

@@ -49,6 +49,11 @@ def lock_with_siblings(session: Session, subscription_id: str) -> Sequence[Subsc
     return lock_all(session, key) if key else []
 
 
+def confirmed(session: Session, key: str) -> list[Subscription]:
+    """Lock and return a recipient's confirmed subscriptions."""
+    return [each for each in lock_all(session, key) if each.confirmed_at]
+
+
 def near(
     session: Session, utility: str, rings: Sequence[Ring], after: str = "", limit: int | None = None
 ) -> Sequence[Subscription]:

@@ -27,12 +27,14 @@ def set_extent(
         return
     shapes = outages.state_of(work.session, before.outage_id).shapes
     is_smaller = bool(draft.shapes and shapes) and not areas.encloses(draft.shapes, shapes)
+    if draft.correction and is_smaller:
+        raise InvalidRequest(errors=[FieldError(field="shapes", code="ended_everywhere")])
     draft.extent = "whole" if draft.correction else extent or ("part" if is_smaller else "whole")
     if draft.extent == "part" and shapes and not is_smaller:
         raise InvalidRequest(errors=[FieldError(field="shapes", code="draw_the_part")])
     if draft.extent == "part" and draft.area == before.area:
         raise InvalidRequest(errors=[FieldError(field="area", code="name_the_part")])
-    if extent == "whole" and is_smaller and not draft.correction:
+    if extent == "whole" and is_smaller:
         raise InvalidRequest(errors=[FieldError(field="extent", code="drawn_as_part")])
     if extent == "whole" and not draft.correction:
         draft.area, draft.shapes = before.area, list(shapes)

@@ -10,6 +10,7 @@ from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.recipients import Recipient
 from services.notify.directory import store as contacts
 from services.notify.incidents.locked_incident import write_log
+from services.notify.outages import store as outages
 from services.notify.outages.model import Outage
 from services.notify.public_notices import alerts, store, subscribers
 from services.notify.public_notices.model import PublicNotice
@@ -27,8 +28,8 @@ def release(work: Work, notice: PublicNotice, before: PublicNotice | None, outag
     if before:
         before.followed_at = work.now
     notice.published_at, notice.outage_id = work.now, outage.id
-    is_tracked = notice.kind == "acute_closure" and outage.is_tracked
-    notice.shown_until = None if is_tracked else shown_until(notice.kind, notice.ends_at, work.now)
+    awaits_fact = outage.is_tracked and (outage.phase == "off" or notice.kind == "acute_closure")
+    notice.shown_until = None if awaits_fact else shown_until(notice.kind, notice.ends_at, work.now)
     lead = Situation(work, notice).lead
     if notice.incident:
         title, by = notice.title["nb"], work.actor.name if work.actor.user_id else ""
@@ -64,13 +65,15 @@ def _repeated(work: Work, notice: PublicNotice, ending: PublicNotice) -> PublicN
 def write_text(work: Work, notice: PublicNotice) -> None:
     """Generate a draft's text from its kind, area and times. The revision voids an open preview.
 
-    A cancellation names the shut-off's start.
+    A cancellation names the shut-off's start. A new time for water that is off says that it is off.
     """
     start = None
     if notice.kind == "closure_cancelled":
         earlier = store.published_of(work.session, notice.utility, notice.matter, work.now)
         start = next((each.starts_at for each, _ in earlier if each.kind in PLANNED), None)
-    content = notice.kind, notice.area, notice.starts_at, notice.ends_at
+    is_off = outages.state_of(work.session, notice.outage_id).phase == "off"
+    kind = "acute_closure" if notice.kind == "changed_time" and is_off else notice.kind
+    content = kind, notice.area, notice.starts_at, notice.ends_at
     words = write(*content, called_off=start, postponed=bool(notice.postponed))
     notice.title, notice.lead, notice.advice = words.title, words.lead, words.advice
     notice.revision, notice.written_at = notice.revision + 1, work.now

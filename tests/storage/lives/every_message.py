@@ -47,6 +47,7 @@ from services.notify.notifications.reactions import cases as case_reactions
 from services.notify.notifications.reactions import identity as account_reactions
 from services.notify.notifications.reactions.opinions import MESSAGES as OPINION_EVENTS
 from services.notify.public_notices import alerts, approval
+from services.notify.public_notices.model import Subscription
 from services.notify.publishing import release
 from services.notify.seminars import mail as seminar_mail
 from services.notify.seminars.model import SeminarRemark
@@ -265,15 +266,16 @@ class Office:
         notice = SimpleNamespace(notice_id=self.utility, utility=self.utility, revision=1, **texts)
         notice.writer_id, notice.written_by, notice.correction = "writer", "Wenche", False
         notice.written_at, notice.shown_until = clock.now() - approval.CALL_AFTER, None
-        resident = SimpleNamespace(recipient_key="r", language="nb", email=OUTSIDER, mobile="")
         notice.kind, notice.outage_id = "acute_closure", "outage"
-        resident.lat, resident.lon, resident.last_sent = 60.0, 5.0, {}
+        notice.follows = None
         off = SimpleNamespace(phase_at=lambda *_: "off")
         with self._work() as work:
             approval.request_release(work, notice)
             approval.call_next_approver(work, notice)
             release._send_by_mail(work, notice, said, to_firms=True)
             situation = SimpleNamespace(work=work, notice=notice, state=off, others_named=[])
+            resident = work.session.scalars(select(Subscription).filter_by(email=OUTSIDER)).first()
+            resident.confirmed_at, resident.last_sent = work.now, {}
             alerts._queue(situation, [resident])
             article = News(utility=self.utility, slug="nytt", title=said, lead=said)
             article.professions = ["rorlegger"]

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import os
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 import pytest
 
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations import orders
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
+from services.chassis import clock
 from services.notify.contract.operations import public_notices as notices
 from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident
@@ -142,9 +145,17 @@ class Night:
         it.ended = set()
         self.follow(it, KINDS[it.kind][0], it.houses, correction=True, extent="whole")
 
+    def estimate_an_end_that_passes(self, it):
+        times = {"starts_at": clock.now(), "ends_at": clock.now() + timedelta(seconds=20)}
+        self.follow(it, "changed_time", it.houses, **times)
+        self.portal.set_clock(times["ends_at"])
+
     def end_by_notice(self, it):
         it.is_on = True
         self.follow(it, KINDS[it.kind][1], it.houses)
+        if len(it.houses) > 1:  # the ending cannot be corrected to a part
+            with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+                self.follow(it, KINDS[it.kind][1], {min(it.houses)}, correction=True)
 
     def end_by_step(self, it):
         it.is_on = True
@@ -186,7 +197,7 @@ class Night:
             *(self.correct, self.end_by_notice),
             *[self.end_part] * 3 * (len(it.affected) > 1),
             *[self.undo_parts] * bool(it.ended),
-            *[self.end_by_step] * bool(it.incident),
+            *[self.end_by_step, self.estimate_an_end_that_passes] * bool(it.incident),
             *[self.end_by_order] * 2 * bool(it.shut_off),
             *[self.undo_shut_off] * bool(it.shut_off and not it.turn_on),
             *[self.turn_on_and_off_before_the_crews_report_arrives]
@@ -253,3 +264,40 @@ def test_every_page_agrees_and_each_last_message_is_true(life, monkeypatch, numb
         night.play()
         night.check_pages()
         night.check_subscribers()
+
+
+def test_each_message_names_its_address_to_one_who_follows_several(life, monkeypatch):
+    night = Night(life, monkeypatch)
+    night.portal.sql(
+        "notify",
+        """UPDATE address_subscription SET (mobile, recipient_key) =
+        (SELECT mobile, recipient_key FROM address_subscription LIMIT 1)""",
+    )
+    first, second = (Disruption("closure", "Gata", houses) for houses in ({0, 1}, {1, 2}))
+    for it in (first, second):
+        night.publish(it, "acute_closure", it.houses)
+    assert len(list(night.new_alerts())) == 2
+    night.end_by_notice(first)
+
+    sent = {x["title"]: x["lead"].partition(".")[0] for _, x in night.new_alerts()}
+    assert sent == {
+        "Vannet er tilbake: Gata": "Gjelder Hus 0",
+        "Vannet er stengt: Gata": "Gjelder Hus 1",
+    }
+
+
+@pytest.mark.parametrize("is_drafted", [False, True])
+def test_an_outage_is_named_after_the_incidents_corrected_address(life, monkeypatch, is_drafted):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Feilgata 1", {0})
+    night.report(it)
+    night.step(it, "shut_off")
+    draft = notices.DraftIncidentNotice(reference=it.incident)
+    if is_drafted:
+        night.call(draft)
+    place = {"address": "Rettgata 4", **position(3)}
+    night.call(WriteDownReport(reference=it.incident, place=place, description="Brudd", severity=2))
+
+    assert [each.area for each in night.call(notices.ListOutages()).items] == ["Rettgata"]
+    found = night.call(draft)
+    assert found.title["nb"] == "Vannet er stengt: Rettgata"
+    assert found.shapes[0][0].lat == pytest.approx(position(3)["lat"], abs=0.002)

@@ -25,6 +25,7 @@ field:
   date_in_the_past: The date must be today or later.
   ends_too_early: The end must be after the start and in the future.
   already_announced: "The incident already has such a notice ({area}). If this is the same area, correct that one instead."
+  ended_everywhere: The whole area has been told that this is over. If it still applies in a part of the area, publish a new notice for that part.
   drawn_as_part: You have drawn only a part of the area. Choose “No, only a part”, or remove the drawing.
   draw_the_part: Draw only the part of the area that this applies to.
   name_the_part: Name the part of the area that this applies to.

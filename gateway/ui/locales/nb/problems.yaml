@@ -25,6 +25,7 @@ field:
   date_in_the_past: Datoen må være i dag eller senere.
   ends_too_early: Slutten må komme etter starten, og være fram i tid.
   already_announced: "Hendelsen har allerede en slik melding ({area}). Gjelder dette samme område, bør du rette den i stedet."
+  ended_everywhere: Hele området har fått beskjed om at dette er over. Gjelder det likevel i en del av området, må du publisere et nytt varsel for den delen.
   drawn_as_part: Du har tegnet bare en del av området. Velg «Nei, bare en del», eller fjern tegningen.
   draw_the_part: Tegn bare den delen av området som det gjelder.
   name_the_part: Skriv hvilken del av området det gjelder.

@@ -25,6 +25,7 @@ field:
   date_in_the_past: Datoen må vere i dag eller seinare.
   ends_too_early: Slutten må kome etter starten, og vere fram i tid.
   already_announced: "Hendinga har alt ei slik melding ({area}). Gjeld dette same området, bør du rette henne i staden."
+  ended_everywhere: Heile området har fått melding om at dette er over. Gjeld det likevel i ein del av området, må du publisere eit nytt varsel for den delen.
   drawn_as_part: Du har teikna berre ein del av området. Vel «Nei, berre ein del», eller fjern teikninga.
   draw_the_part: Teikn berre den delen av området som det gjeld.
   name_the_part: Skriv kva del av området det gjeld.

@@ -16,10 +16,10 @@ from services.notify.incidents.store.incidents import with_outage
 from services.notify.outages import areas, store
 from services.notify.public_notices.situation import in_force
 from services.notify.publishing.notice_views import notice_view
+from services.notify.publishing.release import chain_of, write_text
 from services.notify.publishing.shut_offs import add_draft, current_notice
 
 RADIUS_METRES = 100
-MAX_AREA_LENGTH = 200
 
 
 def list_outages(_request: ListOutages, work: Work) -> CurrentOutages:
@@ -35,7 +35,7 @@ def list_outages(_request: ListOutages, work: Work) -> CurrentOutages:
         item = CurrentOutage(
             outage_id=outage.id,
             kind=outage.kind,
-            area=notice.area if notice else outage.place,
+            area=notice.area if notice else water.name_of(session, outage),
             since=since.at if since else work.now,
             notice_id=notice.notice_id if notice else None,
             order_id=outage.order_id,
@@ -52,11 +52,18 @@ def draft_incident_notice(request: DraftIncidentNotice, work: Work) -> PublicNot
     if outage is None:
         raise PublicNoticeOvertaken
     draft = current_notice(work, outage)
+    name = water.name_of(work.session, outage)
     if draft is None or draft.published_at:
-        streets = ", ".join(incident.facts.get("streets", "").splitlines())
-        draft = add_draft(work, outage, streets[:MAX_AREA_LENGTH] or outage.place, [])
+        draft = add_draft(work, outage, name, [])
+    shapes = water.area_of(work.session, outage, RADIUS_METRES)
+    is_automatic = not (draft.writer_id or outage.order_id)
+    if is_automatic and (draft.area, draft.shapes) != (name, shapes or draft.shapes):
+        draft.area, draft.shapes = name, shapes  # the reports were corrected or merged
+        write_text(work, draft)
+        facts = {"kind": draft.kind, "area": draft.area}
+        work.record("public_notice_written", chain=chain_of(draft), facts=facts)
     if not draft.shapes:
         at = request.position
         given = areas.around(at.lat, at.lon, RADIUS_METRES) if at else []
-        draft.shapes = water.area_of(work.session, outage, RADIUS_METRES) or given
+        draft.shapes = shapes or given
     return notice_view(work, draft, False, work.actor)

@@ -10,7 +10,8 @@ public_notice:
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
   ended_in: "This no longer applies to: {areas}."
   stopped: "You are unsubscribed, and will get no more alerts about the water."
-  another_applies: "The notice about {area} no longer applies to you, but this one does."
+  another_applies: "One notice for your address has ended, but this one still applies."
+  at: "For {addresses}."
   not_here:
     closure: "Corrected: The shut-off does not affect {address}"
     advisory: "Corrected: The boil-water notice does not apply to {address}"

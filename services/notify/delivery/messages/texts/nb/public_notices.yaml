@@ -10,7 +10,8 @@ public_notice:
   still_boil: "Kokevarselet gjelder fortsatt: {areas}. Kok det du skal bruke til mat og drikke der."
   ended_in: "Dette gjelder ikke lenger: {areas}."
   stopped: "Du er meldt av, og får ikke flere varsler om vannet."
-  another_applies: "Meldingen om {area} gjelder ikke lenger hos deg, men det gjør denne."
+  another_applies: "Én melding for adressen din er avsluttet, men denne gjelder fortsatt."
+  at: "Gjelder {addresses}."
   not_here:
     closure: "Rettet: Stengingen gjelder ikke {address}"
     advisory: "Rettet: Kokevarselet gjelder ikke {address}"

@@ -10,7 +10,8 @@ public_notice:
   still_boil: "Kokevarselet gjeld framleis: {areas}. Kok det du skal bruke til mat og drikke der."
   ended_in: "Dette gjeld ikkje lenger: {areas}."
   stopped: "Du er meld av, og får ikkje fleire varsel om vatnet."
-  another_applies: "Meldinga om {area} gjeld ikkje lenger hos deg, men det gjer denne."
+  another_applies: "Éi melding for adressa di er avslutta, men denne gjeld framleis."
+  at: "Gjeld {addresses}."
   not_here:
     closure: "Retta: Stenginga gjeld ikkje {address}"
     advisory: "Retta: Kokevarselet gjeld ikkje {address}"

@@ -109,6 +109,7 @@ def set_up_the_rest(administrator: Visitor) -> None:
     administrator.request_json("PUT", "/operator/legal-notices", json=legal)
     at_once = clock.now() + timedelta(seconds=2)
     administrator.request_json("PATCH", "/operator/rules", json={"opens_at": at_once.isoformat()})
+    until(lambda: clock.now() > at_once, within=10, what="the opening")
 
 
 def invite(

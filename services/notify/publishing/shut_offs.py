@@ -38,7 +38,7 @@ def follow_outage(change: Change) -> None:
     if change.source == "notice" or is_same or notice is None or _is_withdrawn(notice):
         return
     if notice.published_at:
-        _follow_up(work, outage, notice, change.applied, change.was)
+        _follow_up(change, notice)
     else:
         _update_draft(work, outage, notice, change.applied)
 
@@ -86,8 +86,10 @@ def _update_draft(work: Work, outage: Outage, draft: PublicNotice, applied: Time
         work.record("public_notice_discarded", chain=chain_of(draft), facts={"kind": draft.kind})
 
 
-def _follow_up(work: Work, outage: Outage, latest: PublicNotice, applied: Times, was: str) -> None:
+def _follow_up(change: Change, latest: PublicNotice) -> None:
     """Publish what has changed. A time that the firm has only requested is not announced."""
+    work, outage, applied, was = change.work, change.outage, change.applied, change.was
+    is_new_shut_off = (change.source, was) == ("incident", "restored")
     published = [
         x for x, _ in store.published_of(work.session, outage.utility, latest.matter, work.now)
     ]
@@ -102,6 +104,8 @@ def _follow_up(work: Work, outage: Outage, latest: PublicNotice, applied: Times,
         kind = "water_back" if outage.phase == "restored" else "closure_cancelled"
     elif outage.phase == "requested":
         return
+    elif is_new_shut_off:
+        kind, times = "acute_closure", (work.now, None)
     else:
         times = _times(work, outage, ongoing, applied)
         planned = next((each for each in published if each.kind in PLANNED), None)
@@ -120,7 +124,7 @@ def _follow_up(work: Work, outage: Outage, latest: PublicNotice, applied: Times,
         latest.shapes,
         latest.incident,
     )
-    notice.note = {} if RULES[kind].ends_matter else ongoing.note
+    notice.note = {} if RULES[kind].ends_matter or is_new_shut_off else ongoing.note
     notice.postponed = is_postponed
     _write(work, notice, kind, times)
     if is_undone and latest.kind == "acute_closure":

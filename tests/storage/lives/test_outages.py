@@ -16,6 +16,7 @@ from services.chassis import clock
 from services.notify.contract.operations import public_notices as notices
 from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
 from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.subscriptions import SubscribeToAddress
 from tests.storage.lives.town import UTILITY
@@ -301,3 +302,37 @@ def test_an_outage_is_named_after_the_incidents_corrected_address(life, monkeypa
     found = night.call(draft)
     assert found.title["nb"] == "Vannet er stengt: Rettgata"
     assert found.shapes[0][0].lat == pytest.approx(position(3)["lat"], abs=0.002)
+
+
+def test_a_report_that_is_split_off_keeps_its_shut_off(life, monkeypatch):
+    night = Night(life, monkeypatch)
+    first, second = Disruption("closure", "Nedre", {0}), Disruption("closure", "Øvre", {3})
+    for it in (first, second):
+        night.report(it)
+    night.call(JoinIncidents(reference=second.incident, into=first.incident))
+    night.step(first, "shut_off")
+    draft = night.call(notices.DraftIncidentNotice(reference=first.incident))
+    night.publish(first, "acute_closure", {0, 3}, notice_id=draft.notice_id)
+    night.call(PartIncident(reference=second.incident))
+    draft = night.call(notices.DraftIncidentNotice(reference=second.incident))
+    night.publish(second, "acute_closure", second.houses, notice_id=draft.notice_id)
+    night.all = [first, second]
+    night.check_subscribers()
+    night.end_by_step(first)
+
+    night.check_pages()
+    night.check_subscribers()
+
+
+def test_a_second_shut_off_has_neither_the_first_ones_estimate_nor_its_note(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
+    night.report(it)
+    night.step(it, "shut_off")
+    draft = night.call(notices.DraftIncidentNotice(reference=it.incident))
+    said = {"ends_at": clock.now() + timedelta(hours=2), "note": {"nb": "Siste skjøt"}}
+    night.publish(it, "acute_closure", it.houses, notice_id=draft.notice_id, **said)
+    night.end_by_step(it)
+    night.shut_off_again(it)
+
+    latest = night.call(notices.GetPublicNotice(utility=UTILITY, notice_id=it.matter)).items[0]
+    assert (latest.kind, latest.ends_at, latest.note) == ("acute_closure", None, {})

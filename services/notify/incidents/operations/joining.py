@@ -10,6 +10,7 @@ from services.notify.incidents import water
 from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.following import publish_fact
 from services.notify.incidents.locked_incident import LockedIncident, find_incident
+from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.rules.transitions import BACK, STEPS, furthest
 from services.notify.incidents.store import incident_log, incidents
 
@@ -79,11 +80,13 @@ def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:
 def part_incident(request: PartIncident, work: Work) -> IncidentRow:
     """Split a merged report off and make the actor responsible. Does nothing if it is not merged.
 
-    Raises IncidentNotFound.
+    If the water was recorded as off while they were merged, both retain a shut-off. Raises
+    IncidentNotFound.
     """
-    whole = LockedIncident.load(work, request.reference).row
+    whole = LockedIncident.load_with_outages(work, request.reference).row
     incident = LockedIncident.load(work, request.reference, whole=False)
     if former := incident.row.part_of:
+        shared = _is_shut_off_since_merge(work, incident.row)
         incident.row.part_of = None
         incident.note("part", former)
         order_id = incident.row.facts.get("order_id")
@@ -93,7 +96,18 @@ def part_incident(request: PartIncident, work: Work) -> IncidentRow:
             whole.state = _logged_state(work, whole.reference)
         if incident.row.state != "resolved":
             incident.take_over(Officer.requester_of(work))
+            if shared and not water.is_off(work.session, incident.row):
+                water.record(work, incident.row, is_on=False)
+                incident.row.state = "water_off"
+                incident.note("shut_off", former)
     return incident.view()
+
+
+def _is_shut_off_since_merge(work: Work, part: Incident) -> bool:
+    log = incident_log.entries(work.session, [part.reference])
+    merged_at = max((each.at for each in log if each.kind == "join"), default=work.now)
+    since = water.shut_off_at(work.session, part)
+    return since is not None and since >= merged_at
 
 
 def _logged_state(work: Work, reference: str) -> IncidentState:

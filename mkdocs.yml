@@ -84,6 +84,7 @@ nav:
   - Administer:
       - Accounts and login: behaviour/accounts.md
       - Case types: case-types.md
+      - approvals.md
       - Rules and opinions: behaviour/rules.md
       - Wording of letters and messages: wording.md
       - Fees: fees.md

@@ -74,6 +74,7 @@ plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners())
     "fees",
     "firm_requests",
     "freezes",
+    "harmed_cases",
     "legacy_import",
     "map_layers",
     "messages",

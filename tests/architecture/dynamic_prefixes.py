@@ -83,6 +83,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
     },
     "services/documents": {
         "by_post.": "replaces the text of the same key in a letter that is printed",
+        "decision.meaning.": "ends with what the approval means",
         "access.appeal.": "ends with whether the requester is a party",
         "access.heading.": "ends with the decision about the documents",
         "access.law.": "ends with whether the requester is a party",

@@ -27,6 +27,7 @@ from gateway.platform.manifests import AdministrationGroup
 from gateway.platform.session.access import Audience
 from gateway.platform.texts import LANGUAGE_NAMES, texts
 from gateway.ui.audit_labels import key_of
+from services.cases.contract.types.approvals import Meaning
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.case_rules import CaseRuleKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
@@ -54,6 +55,7 @@ from services.cases.contract.types.enums import (
 )
 from services.cases.contract.types.fees import PriceView
 from services.cases.contract.types.firm_requests import RequestKind, RequestState, TimeLimitKind
+from services.cases.contract.types.harmed_cases import Harm
 from services.cases.contract.types.legacy_cases import (
     LegacyColumn,
     LegacyFault,
@@ -77,6 +79,7 @@ from services.cases.contract.types.owners import (
 )
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.properties import MeterEvent
+from services.cases.contract.types.roles import PLAIN_ROLES
 from services.cases.contract.types.rules import TransferPolicy
 from services.cases.contract.types.sites import TrenchState
 from services.cases.contract.types.standard_texts import Placeholder, TextKind
@@ -222,7 +225,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "meters.column.": frozenset(METER_COLUMNS.headers),
     "meters.billing.": frozenset(WORKBOOK_COLUMNS),
     "meters.fact.": frozenset(get_args(MeterFactKind)),
-    "meters.line.": frozenset({"swap", "fitting", "removal", "reversal"}),
+    "meters.line.": frozenset({"swap", "fitting", "removal", "fee_stop", "reversal"}),
     "meters.work.": frozenset(get_args(MeterWorkField)),
     "meters.outcome.": frozenset(get_args(MeterOutcome)),
     "incidents.outage.": frozenset(get_args(OutageKind)),
@@ -275,6 +278,12 @@ CLOSED: dict[str, frozenset[str]] = {
     "emergency.state.": frozenset(get_args(ReceiptState)),
     "emergency.state_words.": frozenset(get_args(ReceiptState)),
     "file.reason.": frozenset(get_args(RejectionReason)) | {"other"},
+    "approval.heading.": frozenset(get_args(Meaning)),
+    "approval.for_staff.": frozenset(get_args(Meaning)) - {"permit_to_build"},
+    "type_sections.meaning.": frozenset(get_args(Meaning)),
+    "type_editor.role.": frozenset(PLAIN_ROLES),
+    "harmed.heading.": frozenset(get_args(Harm)),
+    "harmed.remedy.": frozenset(get_args(Harm)),
     "firm.status.": frozenset(get_args(FirmStatus)),
     "firms.alike.": frozenset(get_args(Likeness)),
     "freeze.blocks.": frozenset(get_args(Switch)),

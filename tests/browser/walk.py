@@ -277,6 +277,7 @@ ADMINISTRATOR = (
     "/import/rader",
     "/katalog",
     "/katalog/RORM/ny",
+    "/saker-etter-oppgradering",
     "/katalog/ny",
     "/katalog/DISP/rediger",
     "/kompetanse",

@@ -28,10 +28,12 @@ def nothing_more(_field: FieldView) -> bool:
     return False
 
 
-def complete(kind: CaseType, choose: Choose = first, more: Wanted = nothing_more) -> Values:
+def complete(
+    kind: CaseType, choose: Choose = first, more: Wanted = nothing_more, given: Values | None = None
+) -> Values:
     """Return submittable values. `choose` picks options; `more` selects optional fields."""
-    values: Values = {}
-    for field in kind.fields.values():
+    values: Values = dict(given or {})
+    for field in [each for each in kind.fields.values() if each.name not in values]:
         shown = kind.visible(values)
         if required(field, shown) or (condition_holds(field.shown_when, shown) and more(field)):
             values[field.name] = answer(field, choose)

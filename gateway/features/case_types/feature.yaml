@@ -16,6 +16,7 @@ chapters:
 help:
   operator:
     /katalog: sakstyper
+    /saker-etter-oppgradering: sakstyper#si-hva-en-godkjenning-betyr
     /katalog/ny: sakstyper#lag-en-ny-sakstype
     /katalog/{code}/ny: sakstyper#importer-og-eksporter-yaml
     /katalog/{code}/rediger: sakstyper#endre-et-skjema

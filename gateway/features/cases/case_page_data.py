@@ -81,7 +81,9 @@ class CasePageData:
             **self.added,
             "fields": fields_of(self.type),
             "steps": answers_by_step(self.type, self.case.values, by_id),
-            "item_changes": changes_by_item(self.case, self.versions),
+            "item_changes": changes_by_item(
+                self.case, self.versions, self.type.name_of("own_reference")
+            ),
             "sketch": sketch,
             "on_map": self._is_on_map,
             "way": progress_steps(self.case, self.timeline),

@@ -21,8 +21,10 @@ class ItemChanges:
     removed: list[FileChange] = field(default_factory=list)
 
 
-def changes_by_item(case: CaseView, versions: Sequence[SubmissionView]) -> dict[int, ItemChanges]:
-    """Group the changes by item number.
+def changes_by_item(
+    case: CaseView, versions: Sequence[SubmissionView], reference: str
+) -> dict[int, ItemChanges]:
+    """Group the changes by item number. `reference` names the field of the firm's reference.
 
     A side effect, such as an answer that no longer applies, goes with the reply's last item.
     """
@@ -34,7 +36,7 @@ def changes_by_item(case: CaseView, versions: Sequence[SubmissionView]) -> dict[
         last = version.items[-1]
         for change in version.changes:
             # The firm's reference can also change between two submissions.
-            if change.field in numbers or change.field != "own_reference":
+            if change.field in numbers or change.field != reference:
                 grouped[numbers.get(change.field, last)].fields.append(change)
         for file in (each for each in version.files if each.change == "removed"):
             grouped[numbers.get(file.document_id, numbers.get(file.field, last))].removed.append(

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.cases.contract.types.case import CaseView, asks_for_dispensation
+from gateway.features.cases.progress import has_work
+from services.cases.contract.types.case import CaseView
 from services.chassis.messages import Actor
 
 
@@ -58,11 +59,11 @@ def main_action(case: CaseView, actor: Actor) -> MainAction | None:
     enabled = {action.name for action in case.actions if action.enabled}
     if case.caseworker and case.caseworker.person_id != actor.user_id:
         enabled.discard(TAKE.name)  # taking over a colleague's case is never suggested
-    if case.case_class != "notice" or case.decision or case.order_kinds:
+    if case.case_class != "notice" or case.decision or has_work(case):
         enabled.discard(TAKE_NOTE.name)  # closing accepts only a notice that no work follows
     if case.awaits_document and not case.proposal:
         enabled -= {TAKE_NOTE.name, PROPOSE.name}
-    if asks_for_dispensation(case.values):
+    if case.needs_decision:
         enabled.discard(ACCEPT.name)
     if case.proposal:
         enabled -= {ACCEPT.name, TAKE_NOTE.name}  # a returned proposal is revised

@@ -31,9 +31,14 @@ _BUILT: frozenset[Status] = frozenset(
 _APPROVED = _BUILT | {"approved", "approved_with_conditions"}
 
 
+def has_work(case: CaseView) -> bool:
+    """Return whether the firm orders, documents and reports work once the case is approved."""
+    return case.approval is not None and case.approval.has_work
+
+
 def progress_steps(case: CaseView, timeline: Sequence[TimelineEntry]) -> list[tuple[str, State]]:
     """Return each progress step and its state. Empty if the case has no work or ended early."""
-    if not case.order_kinds or case.status in _ENDED_EARLY or not case.submitted_at:
+    if not has_work(case) or case.status in _ENDED_EARLY or not case.submitted_at:
         return []
     if case.status == "closed" and _BUILT.isdisjoint(_statuses(timeline)):
         return []
@@ -49,7 +54,7 @@ def is_closed_unapproved(case: CaseView, timeline: Sequence[TimelineEntry]) -> b
 
     False for a case imported as closed, because its acceptance is unknown.
     """
-    awaited = case.status == "closed" and case.case_class == "notice" and bool(case.order_kinds)
+    awaited = case.status == "closed" and case.case_class == "notice" and has_work(case)
     closings = [entry.action for entry in _since_opened(timeline) if entry.status == "closed"]
     was_closed_here = "bring_over" not in closings
     never_accepted = awaited and was_closed_here and _APPROVED.isdisjoint(_statuses(timeline))

@@ -13,10 +13,11 @@ from fastapi import Request, Response
 
 from gateway.features.addresses.form_rows import AddressLookup, pick_value
 from gateway.features.cases.case_page_data import documents_by_id
+from gateway.features.drafts.other_forms import open_types
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
-from gateway.ui.case_type import fields_of
+from gateway.ui.case_type import fields_of, type_of
 from gateway.ui.form_errors import with_instructions
 from gateway.ui.form_fields import ShownField, answers_from_other_steps, shown_fields
 from gateway.ui.page import page
@@ -76,6 +77,12 @@ class DraftStep:
         return [each for each in check.warnings if each.step == self.step.key]
 
 
+async def first_step(caller: Caller, case: CaseView) -> str:
+    """Return the URL at which a draft's form begins."""
+    case_type = await type_of(caller, case)
+    return f"/saker/{case.case_id}/skjema/{case_type.steps[0].key}"
+
+
 async def step_page(
     request: Request,
     caller: Caller,
@@ -91,9 +98,10 @@ async def step_page(
     `warnings_are_new` moves the focus to the step's warnings.
     """
     case = here.case
-    check, documents = await asyncio.gather(
+    check, documents, other_forms = await asyncio.gather(
         or_none(caller.call(CheckCase(case_id=case.case_id, confirmed=[]))),
         documents_by_id(caller, case.case_id),
+        open_types(caller, case, here.step),
     )
     values = {**case.values, **case.unfinished, **(typed or {})}
     views = fields_of(here.type)
@@ -112,6 +120,7 @@ async def step_page(
         at=at,
         fields=fields,
         field_groups=_grouped(fields, {x for x in known if x in case.values} - {*case.unfinished}),
+        other_forms=other_forms,
         asks_for_orgnr=asks_for_orgnr,
         warnings=here.warnings(check) if check else [],
         warnings_are_new=warnings_are_new,

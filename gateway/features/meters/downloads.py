@@ -18,8 +18,10 @@ from services.chassis.i18n import Language
 SWAP_COLUMNS = (
     *("swap_id", "reverses", "case_number", "done_on", "kommunenr", "gnr", "bnr", "fnr", "snr"),
     *("address", "old_number", "old_reading", "new_number", "new_reading", "size", "kind"),
+    "stops_fees",
 )
-WORKBOOK_COLUMNS = ("kind", *SWAP_COLUMNS[2:-1], *SWAP_COLUMNS[:2])
+WORKBOOK_COLUMNS = ("kind", *SWAP_COLUMNS[2:-2], *SWAP_COLUMNS[:2], "stops_fees")
+CSV_KINDS = {"reversal": "angret", "fee_stop": "gebyrstopp"}
 REGISTER_HEADER = (
     *("Målernummer", "Adresse", "Kommunenr", "Gnr/bnr", "Fnr", "Snr"),
     *("Målerstand", "Avlest", "Nedtatt"),
@@ -28,7 +30,7 @@ REGISTER_HEADER = (
 
 
 def swaps_as_csv(swaps: Sequence[MeterSwapView], name: str) -> Response:
-    values = (_values(x, "angret" if x.reverses else "bytte") for x in swaps)
+    values = (_values(x, CSV_KINDS.get(_kind_of(x), "bytte"), "ja") for x in swaps)
     rows = [list(SWAP_COLUMNS), *([_text(x[column]) for column in SWAP_COLUMNS] for x in values)]
     return _attachment(
         spreadsheet.BOM + spreadsheet.lines(rows), f"{name}.csv", spreadsheet.MEDIA_TYPE
@@ -38,7 +40,8 @@ def swaps_as_csv(swaps: Sequence[MeterSwapView], name: str) -> Response:
 async def swaps_as_workbook(
     swaps: Sequence[MeterSwapView], name: str, language: Language
 ) -> Response:
-    values = (_values(x, texts().text(f"meters.line.{_kind_of(x)}", language)) for x in swaps)
+    yes = texts().text("answer.yes", language)
+    values = (_values(x, texts().text(f"meters.line.{_kind_of(x)}", language), yes) for x in swaps)
     header = [texts().text(f"meters.billing.{column}", language) for column in WORKBOOK_COLUMNS]
     return await _workbook(
         header, [[x[column] for column in WORKBOOK_COLUMNS] for x in values], name
@@ -61,17 +64,14 @@ async def register_as_workbook(caller: Caller) -> Response:
 def _kind_of(swap: MeterSwapView) -> str:
     if swap.reverses:
         return "reversal"
-    return (
-        "swap"
-        if swap.old_number and swap.new_number
-        else "removal"
-        if swap.old_number
-        else "fitting"
-    )
+    if swap.old_number:
+        return "swap" if swap.new_number else "removal"
+    return "fitting" if swap.new_number else "fee_stop"
 
 
-def _values(swap: MeterSwapView, kind: str) -> dict[str, Cell]:
-    return dict(swap) | dict(swap.property) | {"kind": kind}
+def _values(swap: MeterSwapView, kind: str, yes: str) -> dict[str, Cell]:
+    stops_fees = yes if swap.stops_fees else ""
+    return dict(swap) | dict(swap.property) | {"kind": kind, "stops_fees": stops_fees}
 
 
 def _text(value: Cell) -> str:

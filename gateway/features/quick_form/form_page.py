@@ -121,7 +121,7 @@ def _problem_of(
     ]
     errors += missing_scans(state.type, state.values)
     doubts = [
-        FieldError(field=each.field, code=each.code, facts={"value": each.value})
+        FieldError(field=each.field, code=each.code, facts={"value": each.value, "says": each.says})
         for each in check.warnings
         if each.key not in confirmed
     ]

@@ -9,6 +9,7 @@ from fastapi import Request, Response
 
 from gateway.features.cases.applicant import find_applicant
 from gateway.platform.session import Caller, access_to
+from gateway.ui.case_type import type_of
 from gateway.ui.forms import on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
@@ -36,11 +37,13 @@ async def look_up(request: Request, caller: Plumber) -> Response:
         return await page(request, caller, "contractor/repair_order.html", query=query, order=order)
     applicant = await find_applicant(caller)
     draft = await submit(request, caller, CreateCase, type=order.notice_type, applicant=applicant)
-    values = {
+    answers = {
         "properties": [order.property.model_dump()],
         "order_number": order.number,
         "order_kind": order.kind,
     }
+    kind = await type_of(caller, draft)
+    values = {name: value for role, value in answers.items() if (name := kind.name_of(role))}
     save = SaveForm(case_id=draft.case_id, version=draft.version, values=values)
     await replace(caller, key=draft.case_id).call(save)
     return redirect(f"/saker/{draft.case_id}")

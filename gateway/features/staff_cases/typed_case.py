@@ -66,7 +66,7 @@ def questions_of(case_type: CaseTypeView) -> list[FieldView]:
         _optional(view)
         for step in case_type.steps
         for view in step.fields
-        if step.key not in ("parties", "attachments") or view.name in CLIENT
+        if step.key not in ("parties", "attachments") or view.role in CLIENT
         if view.type in TYPED_IN and not view.touches
     ]
 

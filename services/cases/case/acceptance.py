@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import completion_letter, done_report
+from services.cases.case import completion_letter, done_report, letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.completion import (
     DocumentationApproved,
@@ -39,7 +39,8 @@ def accept(
     by_rule = {"rule": rule.model_dump()} if rule else {}
     case.apply("accept_notice", facts={"reason": reason, **by_rule})
     row.proposal = row.interim_due_at = None
-    row.lapses_at = lapses_at(case.work.now, case.type.definition.lapse_years)
+    years = case.type.definition.lapse_years if case.may_lapse else None
+    row.lapses_at = lapses_at(case.work.now, years)
     row.accepted_by_rule = rule
     done = done_report.find(case)
     if done:
@@ -49,6 +50,7 @@ def accept(
     )
     case.emit(
         NoticeAccepted,
+        permit=letter_summary.permit(case, row.lapses_at),
         reason=reason,
         rule=rule,
         accepted_by=person,

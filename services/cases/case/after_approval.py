@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import cached_property
 
 from sqlalchemy.orm import Session
 
-from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.completion import Checklist, WorkTerms
 from services.cases.contract.types.enums import OrderKind
 from services.cases.domain.documentation import list_items
@@ -24,12 +22,10 @@ from services.cases.store import completion, duties, identity, orders
 
 
 class AfterApproval:
-    """The post-approval state of one case. `terms` is None if its type involves no work."""
+    """The post-approval state of one case. `terms` returns None if no work follows."""
 
-    def __init__(
-        self, session: Session, row: Case, case_type: CaseType, terms: WorkTerms | None
-    ) -> None:
-        self.session, self.row, self.type, self.terms = session, row, case_type, terms
+    def __init__(self, session: Session, row: Case, terms: Callable[[], WorkTerms | None]) -> None:
+        self.session, self.row, self._terms = session, row, terms
 
     def add_to(self, context: GuardContext) -> GuardContext:
         """Return the guard context extended with the post-approval state."""
@@ -50,16 +46,12 @@ class AfterApproval:
         """Return the current checklist: final documentation items and the decision's conditions."""
         row = self.row
         approved = row.work_status in {*APPROVED, *BUILDING} or row.completed_on is not None
-        if self.terms is None or not approved:
+        terms = self._terms() if approved else None
+        if terms is None:
             return Checklist(items=[])
-        shown = self.type.visible(row.form)
         return Checklist(
             items=list_items(
-                [
-                    part
-                    for part in self.terms.documentation
-                    if condition_holds(part.shown_when, shown)
-                ],
+                terms.documentation,
                 row.decision.conditions if row.decision else [],
                 len(row.earlier_decisions) + 1,
                 completion.list_deliveries(self.session, row.id),
@@ -99,18 +91,13 @@ class AfterApproval:
 
     def list_orders_first(self) -> list[OrderKind]:
         """Return the kinds of order that must still be placed before the work may start."""
-        terms = self.terms if self.row.work_status in APPROVED else None
+        terms = self._terms() if self.row.work_status in APPROVED else None
         if terms is None or not terms.orders_first or not self.orders_offered:
             return []
-        if self.row.applicant.is_person:  # only firms place orders
-            return []
-        shown = self.type.visible(self.row.form)
-        needed = [
-            kind for kind, answers in terms.orders_first.items() if condition_holds(answers, shown)
-        ]
-        placed = self._list_orders() if needed else []
-        ordered = {order.kind for order in placed if order.status not in ABANDONED}
-        return [kind for kind in needed if kind not in ordered]
+        if self.row.applicant.is_person or self.row.meaning == "work_done":
+            return []  # only firms place orders, and only before the work
+        ordered = {order.kind for order in self._list_orders() if order.status not in ABANDONED}
+        return [kind for kind in terms.orders_first if kind not in ordered]
 
     @cached_property
     def duties(self) -> list[Duty]:

@@ -10,6 +10,7 @@ from services.cases.case.plugins import PLUGINS
 from services.cases.catalogue.warnings import (
     flats_in_house,
     passed_dates,
+    unusual_answers,
 )
 from services.cases.contract.errors import WarningsUnconfirmed
 from services.cases.contract.types.forms import AnswerWarning
@@ -18,17 +19,27 @@ from services.chassis.messages import FieldError
 
 
 def find_all(case: GuardedCase) -> list[AnswerWarning]:
-    """Return a draft's warnings. An application after emergency work may have past dates."""
+    """Return a draft's warnings. Work that is already done may have past dates."""
     row, today = case.row, local_day(case.work.now)
-    dates = [] if row.origin.is_after_the_work else passed_dates(case.type, row.form, today)
-    own = [*dates, *flats_in_house(case.type, row.form), *find_distant(case)]
+    is_done = (approval := case.approval) and approval.meaning == "work_done"
+    dates = [] if is_done else passed_dates(case.type, row.form, today)
+    own = [
+        *dates,
+        *unusual_answers(case.type, row.form),
+        *flats_in_house(case.type, row.form),
+        *find_distant(case),
+    ]
     return [*(x for plugin in PLUGINS for x in plugin.warnings(case)), *own]
 
 
 def ensure_confirmed(case: GuardedCase, keys: Collection[str]) -> None:
     """Raise WarningsUnconfirmed if the draft has a warning whose key is not in `keys`."""
     errors = [
-        FieldError(field=each.field, code=each.code, facts={"key": each.key, "value": each.value})
+        FieldError(
+            field=each.field,
+            code=each.code,
+            facts=each.model_dump(include={"key", "value", "says"}, exclude_none=True),
+        )
         for each in find_all(case)
         if each.key not in keys
     ]

@@ -9,7 +9,7 @@ from typing import Any
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.copying import fitting_answers
-from services.cases.catalogue.warnings import warning
+from services.cases.catalogue.warnings import warning_at
 from services.cases.contract.types.forms import AnswerWarning
 from services.cases.contract.types.map import Corner
 from services.cases.contract.types.zones import FAR_METRES
@@ -27,7 +27,7 @@ _ZONES = {"utm33": 33, "utm35": 35}
 
 def default_zone(work: Work, case_type: CaseType) -> dict[str, Any]:
     """Return the utility's UTM zone as an answer, if the form asks for one."""
-    if ZONE not in case_type.fields:
+    if not case_type.field(ZONE):
         return {}
     known = identity.find_utility(work.session, work.actor.utility)
     answer = {ZONE: f"utm{utm_zone_of(known.coordinate_system) if known else 32}"}
@@ -47,7 +47,9 @@ def find_distant(case: GuardedCase) -> list[AnswerWarning]:
         (min((distance(x, at) for x in anchors), default=0), name) for name, at in points
     )
     furthest = {name: metres for metres, name in distances if metres > FAR_METRES}
-    far = [warning(case.type, name, "far_away", f"{x / 1000:.0f}") for name, x in furthest.items()]
+    far = [
+        warning_at(case.type, name, "far_away", f"{x / 1000:.0f}") for name, x in furthest.items()
+    ]
     return far or list(_off_property(case))
 
 
@@ -62,14 +64,14 @@ def _off_property(case: GuardedCase) -> Iterator[AnswerWarning]:
     for name, lines in routes.items():
         metres = min((x.metres for at in positions if (x := nearest_point(at, lines))), default=0)
         if metres > NEAR_METRES:
-            yield warning(case.type, name, "off_property", f"{metres:.0f}")
+            yield warning_at(case.type, name, "off_property", f"{metres:.0f}")
 
 
 def _points(case: GuardedCase) -> Iterator[tuple[str, Point]]:
     for field, shape in case.type.drawings(case.row.form):
         yield from ((field.name, (corner.lon, corner.lat)) for corner in shape)
-    shown = case.type.visible(case.row.form)
+    shown = case.type.answers(case.row.form)
     with suppress(KeyError, TypeError, ValueError, OverflowError):  # the type may be the utility's
         zone = _ZONES.get(shown.get(ZONE, ""), 32)
         lat, lon = utm(zone).to_degrees(float(shown[EAST]), float(shown[NORTH]))
-        yield EAST, (lon, lat)
+        yield case.type.roles.name(EAST), (lon, lat)

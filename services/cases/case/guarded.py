@@ -4,22 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from functools import cached_property
 from itertools import takewhile
 from typing import Any, Self
 
 from services.cases.case.after_approval import AfterApproval
+from services.cases.catalogue.approval import approval_of, work_for
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.comparison import requires_renewal
+from services.cases.catalogue.corrections import correction_of
+from services.cases.contract.types.approvals import Approval
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.completion import WorkTerms
+from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import OrderKind, Texts
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.contract.types.parties import ClientView
 from services.cases.contract.types.registration import Registration
 from services.cases.domain import lifecycle
-from services.cases.domain.deadlines import draft_expires_at
+from services.cases.domain.deadlines import draft_expires_at, local_day
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
 from services.cases.domain.references import can_be_referred_to
 from services.cases.domain.statuses import BEING_HANDLED
@@ -33,6 +37,7 @@ from services.cases.store import (
     firm_requests,
     freezes,
     letters,
+    submissions,
     utility_rules,
 )
 from services.cases.store.identity import STOPPED
@@ -169,16 +174,68 @@ class GuardedCase:
         return None if newest is own else newest
 
     @cached_property
-    def work_terms(self) -> WorkTerms | None:
-        """The rules for work orders and final documentation.
-
-        They come from the case's own type version, or from the newest if that version has none.
-        """
+    def _work_of_type(self) -> WorkTerms | None:
+        """The terms of the case's own type version, or of the newest if that version has none."""
         row, work, terms = self.row, self.work, self.type.definition.work
         if terms is None and row.status != "draft":
             newest = case_types.find_newest(work.session, row.utility, row.type, work.now)
             terms = newest.definition.work if newest else None
         return terms
+
+    @property
+    def approval(self) -> Approval | None:
+        """What approving the case means; None if nobody applies for anything, as in an appeal."""
+        after = self.row.origin.is_after_the_work
+        return approval_of(
+            self.type, self.row.form, self._work_of_type, self.had_come, is_after_the_work=after
+        )
+
+    @property
+    def work_terms(self) -> WorkTerms | None:
+        """The orders and final documentation that follow the approval; None if no work does."""
+        terms, approval = self._work_of_type, self.approval
+        has_work = approval is not None and approval.has_work
+        return work_for(self.type, self.row.form, terms) if terms and has_work else None
+
+    @property
+    def duty_terms(self) -> list[DutyTerms]:
+        """The obligations that come with the approval. A statement gives none."""
+        terms, approval = self._work_of_type, self.approval
+        is_binding = approval is not None and approval.meaning != "statement"
+        return work_for(self.type, self.row.form, terms).duties if terms and is_binding else []
+
+    @property
+    def may_lapse(self) -> bool:
+        """Whether the approval is a permit to build that shows no sign of being in use."""
+        approval, form = self.approval, self.row.form
+        if shipped := correction_of(self.type):
+            approval = approval_of(shipped, form, self._work_of_type, self.had_come)
+        if not (approval and approval.has_work and approval.meaning == "permit_to_build"):
+            return False
+        return not any(each.answered_at for each in self.after_approval.duties)
+
+    @property
+    def lapses_at(self) -> datetime | None:
+        """When the approval lapses, unless the work has started."""
+        return self.row.lapses_at if self.row.lapses_at and self.may_lapse else None
+
+    @property
+    def needs_decision(self) -> bool:
+        """Whether the form asks for a dispensation."""
+        return self.type.answers(self.row.form).get("needs_dispensation") is True
+
+    def had_come(self, day: date, *, is_plan: bool = False) -> bool:
+        """Return whether the day had come when the form was last sent.
+
+        A planned day must have been over at the first submission.
+        """
+        sent_at = self.row.submitted_at
+        if sent_at is None or is_plan:
+            return sent_at is not None and day < local_day(sent_at)
+        return day <= local_day(sent_at) or any(
+            day <= local_day(each.at)
+            for each in submissions.list_versions(self.work.session, self.row.id)
+        )
 
     @property
     def appeal_body(self) -> Texts | None:
@@ -195,12 +252,12 @@ class GuardedCase:
         """The orderable kinds of work; only "turn_on" if ended work left the water off."""
         if self.row.status in IN_FORCE and self.after_approval.water_left_off:
             return ["turn_on"]
-        return self.work_terms.orders if self.work_terms else []
+        return terms.orders if (terms := self.work_terms) else []
 
     @cached_property
     def after_approval(self) -> AfterApproval:
         """The post-approval state of the case."""
-        return AfterApproval(self.work.session, self.row, self.type, self.work_terms)
+        return AfterApproval(self.work.session, self.row, lambda: self.work_terms)
 
     @property
     def can_be_appealed(self) -> bool:

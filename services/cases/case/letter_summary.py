@@ -7,8 +7,7 @@ from typing import Any
 
 from services.cases.case import obligations
 from services.cases.case.guarded import GuardedCase
-from services.cases.catalogue.form_check import condition_holds
-from services.cases.catalogue.receipt import technical_answers
+from services.cases.catalogue.receipt import stated_answers
 from services.cases.contract.operations.decisions import ProposeDecision
 from services.cases.contract.types.decisions import DecisionView, PermitSummary
 from services.cases.contract.types.enums import Texts
@@ -16,9 +15,9 @@ from services.cases.domain.transitions.base import APPROVED
 
 
 def answers(case: GuardedCase) -> list[tuple[Texts, Texts]]:
-    """Return the technical answers, except shielded ones: letters go to the firm."""
+    """Return the stated answers, except shielded ones: letters go to the firm."""
     shown, withheld = case.type.visible(case.row.form), case.row.withheld
-    return technical_answers(case.type, withheld.form(shown) if withheld else shown)
+    return stated_answers(case.type, withheld.form(shown) if withheld else shown)
 
 
 def of_decision(
@@ -27,19 +26,19 @@ def of_decision(
     """Return the `permit` of a decision event."""
     if decision.outcome not in APPROVED:
         return {}
-    shown = case.type.visible(case.row.form)
-    parts = case.work_terms.documentation if case.work_terms else []
-    parts = [each for each in parts if condition_holds(each.shown_when, shown)]
-    duties = obligations.list_from_approval(case)
-    ends = [due_at for terms, due_at in duties if terms.code == "connection_ended"]
-    if start_by and any(end < start_by for end in ends):
-        start_by = None  # a temporary permit ends before it can lapse
-    permit = PermitSummary(
+    return {"permit": permit(case, start_by, len(decision.conditions))}
+
+
+def permit(case: GuardedCase, start_by: datetime | None, conditions: int = 0) -> PermitSummary:
+    """Return what an approval or acceptance covers and requires."""
+    terms, duties = case.work_terms, obligations.list_from_approval(case)
+    parts = terms.documentation if terms else []
+    return PermitSummary(
+        approval=case.approval,
         answers=answers(case),
         documentation=[each.label for each in parts if each.required],
         optional_documentation=[each.label for each in parts if not each.required],
-        conditions_to_document=len(decision.conditions) if case.work_terms else 0,
+        conditions_to_document=conditions if terms else 0,
         start_by=start_by,
-        duties=[(terms.label, due_at, terms.every_months) for terms, due_at in duties],
+        duties=[(each.label, due_at, each.every_months) for each, due_at in duties],
     )
-    return {"permit": permit}

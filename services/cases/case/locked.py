@@ -32,7 +32,7 @@ from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import check_expected_by, interim_due
 from services.cases.domain.statuses import ENDED
-from services.cases.domain.transitions.base import DECIDED, TO_BE_BUILT, Transition
+from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import Case, CaseHistory
 from services.cases.store import access, cases, clocks, documents, handling_rounds, identity, zones
 from services.chassis.db.work import Work
@@ -125,6 +125,7 @@ class LockedCase(VisibleCase):
                 self.row.due_at = None  # clear the due date set by an open question
             if transition.target in _SETTLES_QUESTION_TO_FIRM:
                 self.row.firm_asked_at = None
+            self._store_meaning()
             self._set_turn()
             obligations.update_for_status(self, before)
         elif transition.target and self.row.appeal:  # under appeal: restored afterwards
@@ -142,6 +143,10 @@ class LockedCase(VisibleCase):
         for plugin in PLUGINS:
             plugin.on_transition(self, Change(action, before, at))
         return transition
+
+    def _store_meaning(self) -> None:
+        approval = self.approval if self.row.status in IN_FORCE else None
+        self.row.meaning = approval.meaning if approval else None
 
     def _count_handling_time(self, transition: Transition, before: Status, at: datetime) -> None:
         change = handling_rounds.StatusChange(
@@ -309,6 +314,7 @@ class LockedCase(VisibleCase):
                 f"{place.address} {place.plot} {place.gnr}/{place.bnr} {place}" for place in places
             )
         if self.row.received_at and form != before:
+            self._store_meaning()
             for plugin in PLUGINS:
                 plugin.on_form_changed(self, before)
 

@@ -91,6 +91,7 @@ class LockedDraft(LockedCase):
         row.type, row.type_version = definition.code, definition.version
         row.type_title, row.type_text = definition.title, " ".join(definition.title.values())
         row.case_class, row.lifecycle = definition.class_, definition.lifecycle
+        row.role_fields = dict(case_type.roles.renamed)
         self.type, self.newer_type = case_type, None
 
     def save(self, written: dict[str, Any], *, page: str = "") -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date, datetime
 
 from services.cases.case.guarded import GuardedCase
-from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.duty_errors import DutyNotFound
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
@@ -27,11 +26,8 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
         if before in IN_FORCE:
             drop_open(case)
         return
-    if case.work_terms is None:
-        return
-    shown = case.type.visible(case.row.form)
-    for terms in case.work_terms.duties:
-        if begins(terms, before, status) and condition_holds(terms.shown_when, shown):
+    for terms in case.duty_terms:
+        if begins(terms, before, status):
             known = [duty for duty in case.after_approval.duties if duty.terms.code == terms.code]
             if not any(duty.answered_at is None or terms.every_months is None for duty in known):
                 _add(case, terms, _first_day(case, terms))
@@ -39,13 +35,12 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
 
 def list_from_approval(case: GuardedCase) -> list[tuple[DutyTerms, datetime]]:
     """Return the obligations that an approval gives, with their deadlines, also for a proposal."""
-    shown = case.type.visible(case.row.form)
     stored = sorted(case.after_approval.duties, key=lambda each: each.due_at)
     known = {each.terms.code: each.due_at for each in stored}
     return [
         (terms, known.get(terms.code) or due_at(_first_day(case, terms)))
-        for terms in (case.work_terms.duties if case.work_terms else ())
-        if terms.follows == "approval" and condition_holds(terms.shown_when, shown)
+        for terms in case.duty_terms
+        if terms.follows == "approval"
     ]
 
 

@@ -54,6 +54,7 @@ def follow_client(case: LockedCase, form: dict[str, Any]) -> None:
     following = client_answers_of(case.type, before, person) if person else set()
     if not (person and following and case.registered):
         return
+    form, before = case.type.roles.read(form), case.type.roles.read(before)
     is_same = form.get(CLIENT_NAME) == person.name or case.registered.corrects_applicant
     if is_same is None:
         facts = {"name": person.name}

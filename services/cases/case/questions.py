@@ -9,7 +9,6 @@ from pydantic import BaseModel
 
 from services.cases.case.objections import ask_about_objections
 from services.cases.case.plugins import PLUGINS
-from services.cases.contract.types.case import asks_for_dispensation
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW, UPCOMING
 from services.cases.domain.transitions.base import APPROVED, Transition
@@ -83,9 +82,7 @@ def _left_by_completing(case: LockedCase) -> list[Question]:
 
 _ASK: dict[str, Callable[[LockedCase], list[Question]]] = {
     "open_question": lambda case: [Question("question_open", case.row.asked_at)],
-    "dispensation": lambda case: [
-        Question("dispensation_open", asks_for_dispensation(case.row.form))
-    ],
+    "dispensation": lambda case: [Question("dispensation_open", case.needs_decision)],
     "approvers": _approvers,
     "left_by_closing": _left_by_closing,
     "left_by_completing": _left_by_completing,

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from services.cases.case.locked_draft import LockedDraft
+from services.cases.catalogue.approval import work_for
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.enums import OrderKind, Texts
@@ -29,9 +29,8 @@ def application_after(work: Work, kind: OrderKind | None = None) -> CaseType | N
 def documentation_after(application: CaseType) -> list[Texts]:
     """Return the labels of the documentation required after emergency work."""
     terms = application.definition.work or WorkTerms()
-    shown = application.visible(application.normalise(terms.urgent_answers))
-    parts = [part for part in terms.documentation if part.required]
-    return [part.label for part in parts if condition_holds(part.shown_when, shown)]
+    applying = work_for(application, application.normalise(terms.urgent_answers), terms)
+    return [part.label for part in applying.documentation if part.required]
 
 
 def begin_draft(

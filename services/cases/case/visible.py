@@ -114,7 +114,7 @@ class VisibleCase(GuardedCase):
     def sees_pipes(self) -> bool:
         """Whether the actor is the applicant firm of unfinished work that a person approved."""
         row, actor = self.row, self.actor
-        is_working = row.work_status in (*APPROVED, *BUILDING) and bool(self.type.definition.work)
+        is_working = row.work_status in (*APPROVED, *BUILDING) and bool(self.work_terms)
         is_applicant = access.access_level_of(row, actor) == "applicant"
         return is_working and is_applicant and actor.firm_approved and not row.accepted_by_rule
 
@@ -140,7 +140,7 @@ class VisibleCase(GuardedCase):
         placed = orders.list_of_case(session, row.id) if related.orders else []
         sent = letters.list_views(session, row.id) if related.letters else []
         if may_be_foreign(row, self.actor):
-            sent = [without_corrected_reference(each) for each in sent]
+            sent = [without_corrected_reference(row.roles, each) for each in sent]
         requests = self._requests() if related.requests else []
         time_limit = self._time_limit(requests)
         grant = None if self.by_firm else deemed_grant.find(self)
@@ -159,7 +159,7 @@ class VisibleCase(GuardedCase):
             complete_at=row.complete_at,
             zone_contact=related.zone,
             zone_name=related.zone.name if related.zone else "",
-            values=without_reference(row.form) if self.by_party else row.form,
+            values=without_reference(row.roles, row.form) if self.by_party else row.form,
             unfinished=row.unfinished,
             origin=row.origin,
             channel=row.channel,
@@ -177,6 +177,8 @@ class VisibleCase(GuardedCase):
             intake_rules=None if self.by_firm else row.intake_rules,
             accepted_by_rule=row.accepted_by_rule,
             closes_on_acceptance=row.status in BEING_HANDLED and done_report.find(self) is not None,
+            approval=self.approval,
+            needs_decision=self.needs_decision,
             awaits_document=awaits_document(self),
             opinions=self._opinions() if related.opinions else [],
             decision=row.decision,
@@ -187,7 +189,7 @@ class VisibleCase(GuardedCase):
             completion_letter_at=row.completion_letter_at if row.is_completed else None,
             requests=requests,
             time_limit=time_limit,
-            lapses_at=None if row.status == "closed" else row.lapses_at,
+            lapses_at=None if row.status == "closed" else self.lapses_at,
             orders=self._order_views(placed) if placed else [],
             water_off=Water(placed).is_off,
             turn_on_missing=Water(placed).lacks_turn_on_order,
@@ -264,7 +266,7 @@ class VisibleCase(GuardedCase):
         row = self.row
         if access.access_level_of(row, self.actor) not in {"applicant", "utility"}:
             return None
-        limit = time_limits.current(row.work_status, row.due_at, row.lapses_at)
+        limit = time_limits.current(row.work_status, row.due_at, self.lapses_at)
         return limit if limit and not time_limits.is_already_requested(limit, requests) else None
 
     def _proposal(self) -> ProposalView | None:
@@ -353,6 +355,7 @@ def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
         "title": case.title,
         "status": case.status,
         "stage": case.stage,
+        "meaning": case.meaning,
         "waiting_on": case.waiting_on,
         "question": case.asked_at is not None,
         "noted": case.status == "approved"

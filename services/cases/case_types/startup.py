@@ -5,6 +5,7 @@ from __future__ import annotations
 from sqlalchemy import select
 
 from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.corrections import included_types
 from services.cases.catalogue.files import read_types
 from services.cases.contract.events.reference_data import DecidingAloneChanged
 from services.cases.model import UtilityRules
@@ -18,7 +19,7 @@ def publish_catalogue(work: Work) -> int:
     Raises CatalogueInvalid if a file is invalid or a published version's content has changed. The
     process then fails to start, and running processes continue with the published versions.
     """
-    types = [CaseType(source) for source in (*read_types(), *read_types(group="ex_officio"))]
+    types = [*included_types().values(), *map(CaseType, read_types(group="ex_officio"))]
     return case_types.publish(work.session, types, work.now)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator
+from copy import deepcopy
 from datetime import datetime
 from functools import cache, cached_property
 from pathlib import Path
@@ -13,7 +14,7 @@ from typing import Any
 import yaml
 from pydantic import BaseModel, ValidationError
 
-from services.cases.catalogue import checks, checks_of_quick_form
+from services.cases.catalogue import checks, checks_of_approval, checks_of_quick_form, roles
 from services.cases.catalogue.answers import form_model
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.fallback import with_fallback
@@ -83,8 +84,9 @@ class CaseType:
         except ValidationError as problem:
             raise CatalogueInvalid(name, from_validation_error(problem, source)) from None
         wrong = [] if published else checks.faults(self.definition, source)
-        if not published and not wrong:  # presets can only be checked against a valid form
+        if not published and not wrong:  # these can only be checked against a valid form
             wrong = checks_of_quick_form.faults(self.definition, source)
+            wrong += checks_of_approval.faults(self.definition, source)
         if wrong:
             raise CatalogueInvalid(name, wrong)
         # Exclude defaults, so that a new key in the format does not change published fingerprints.
@@ -92,9 +94,23 @@ class CaseType:
             mode="json", by_alias=True, exclude_defaults=True
         )
         # `source` retains the gaps, so that the editor can list them; readers get every language.
-        if (translated := with_fallback(self.source)) != self.source:
-            self.definition = CaseTypeDefinition.model_validate(translated)
+        complete, assigned = (
+            deepcopy(with_fallback(self.source)),
+            roles.assign([*self.definition.fields()]),
+        )
+        for field in (each for step in complete["steps"] for each in step["fields"]):
+            field["role"] = assigned.get(field["name"], "")
+        self.definition = CaseTypeDefinition.model_validate(complete)
         self.fields: dict[str, FieldView] = {f.name: f for f in self.definition.fields()}
+        self.roles = roles.of_fields([*self.fields.values()])
+
+    def field(self, role: str) -> FieldView | None:
+        """Return the field that has a role."""
+        return self.fields.get(self.roles.name(role))
+
+    def answers(self, values: Values) -> Values:
+        """Return the visible answers by role."""
+        return self.roles.read(self.visible(values))
 
     @cached_property
     def fingerprint(self) -> str:
@@ -208,7 +224,7 @@ class CaseType:
 
     def is_urgent(self, values: Values) -> bool:
         """Return whether the type is always urgent, or the form says so (`blocks/urgency.yaml`)."""
-        return self.definition.urgent or self.visible(values).get("is_urgent") is True
+        return self.definition.urgent or self.answers(values).get("is_urgent") is True
 
     def attachments(self, values: Values) -> dict[str, FieldView]:
         """Map the id of each attached document to its form field."""
@@ -253,14 +269,14 @@ class CaseType:
 
         The client is derived from the answers, so an answer to a deficiency letter can correct it.
         """
-        source = next((each for each in _clients() if each["name"] in self.fields), None)
+        source = next((each for each in _clients() if self.field(each["name"])), None)
         if source is None:
             return None
-        shown = self.visible(values)
+        shown = self.answers(values)
         answers = {part: shown.get(field) for part, field in source.items() if part != "kind"}
         given = {part: str(value) for part, value in answers.items() if value}
         kind = source["kind"]
-        if kind not in {"business", "person"}:  # `kind` is a form field's name
+        if kind not in {"business", "person"}:  # `kind` is a role
             # A utility may have added choices of its own.
             kind = "business" if shown.get(kind) == "business" else "person"
         return ClientView.model_validate({"kind": kind, **given}) if "name" in given else None
@@ -308,9 +324,9 @@ class CaseType:
 def meter_number_tail(field: FieldView, value: str) -> str:
     """Return the last four digits of a meter number, by which fitters know a meter.
 
-    Empty for any field whose name does not end in `meter_number`.
+    Empty for a field that is no meter's number.
     """
-    if not field.name.endswith("meter_number"):
+    if not field.role.endswith("meter_number"):
         return ""
     return "".join(filter(str.isdecimal, value))[-4:]
 
@@ -322,7 +338,7 @@ def _later(one: datetime | None, other: datetime | None) -> datetime | None:
 
 @cache
 def _clients() -> list[dict[str, str]]:
-    """Load clients.yaml, which lists the form fields that identify a case's client."""
+    """Load clients.yaml, which lists the roles that identify a case's client."""
     file = Path(__file__).with_name("clients.yaml")
     read: list[dict[str, str]] = yaml.safe_load(file.read_text(encoding="utf-8"))
     return read

@@ -3,20 +3,26 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import Any
 
 from services.cases.catalogue.checks_of_fields import (
     CONDITION_FIELD_TYPES,
     faults_of_condition,
     faults_of_field,
+    find_field,
+    testable,
 )
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.faults import fault
 from services.cases.catalogue.yaml_lines import Path
-from services.cases.contract.types.catalogue import RULE_FIELD_TYPES, FieldView, FormRule
-from services.cases.contract.types.completion import DocumentationPart
-from services.cases.contract.types.duties import DutyTerms
+from services.cases.contract.types.catalogue import (
+    RULE_FIELD_TYPES,
+    RULE_PARAMETERS,
+    RULES_OF_ONE_FIELD,
+    FieldView,
+    FormRule,
+)
 from services.cases.contract.types.publishing import Fault
 
 LANGUAGES = frozenset({"nb", "nn", "en"})
@@ -83,7 +89,7 @@ def _rules(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
     for at, rule in enumerate(definition.rules):
         path = ("rules", at)
         for name in [*rule.fields, *filter(None, (rule.total, rule.said_at)), *rule.when]:
-            field = _find_field(known, name)
+            field = find_field(known, name)
             wanted = RULE_FIELD_TYPES.get(rule.kind)
             if field is None or (wanted and name not in rule.when and field.type not in wanted):
                 yield fault("rule_field", source, path, field=name)
@@ -92,7 +98,7 @@ def _rules(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
             for name in rule.when
             if name in known and known[name].type not in CONDITION_FIELD_TYPES
         )
-        compared = [(name, each.type) for name in rule.fields if (each := _find_field(known, name))]
+        compared = [(name, each.type) for name in rule.fields if (each := find_field(known, name))]
         if rule.kind == "order" and {kind for _, kind in compared} == {"number", "date"}:
             odd = next(name for name, kind in compared if kind != compared[0][1])
             yield fault("rule_field", source, path, field=odd)
@@ -106,18 +112,21 @@ def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
     """
     if definition.work is None:
         return
-    fields = {field.name: field for field in definition.fields()}
-    listed: dict[str, Sequence[DocumentationPart | DutyTerms]] = {
-        "documentation": definition.work.documentation,
-        "duties": definition.work.duties,
+    fields, work = {field.name: field for field in definition.fields()}, definition.work
+    conditions: dict[Path, dict[str, list[str]]] = {
+        **{
+            ("documentation", at, "shown_when"): x.shown_when
+            for at, x in enumerate(work.documentation)
+        },
+        **{("documentation", at, "unless"): x.unless for at, x in enumerate(work.documentation)},
+        **{("duties", at, "shown_when"): x.shown_when for at, x in enumerate(work.duties)},
+        **{("orders_first", kind): when for kind, when in work.orders_first.items()},
+        **{("orders_unless", kind): when for kind, when in work.orders_unless.items()},
     }
-    for name, entries in listed.items():
-        yield from _duplicates(source, ("work", name), [entry.code for entry in entries])
-        for at, entry in enumerate(entries):
-            path = ("work", name, at, "shown_when")
-            yield from faults_of_condition(entry.shown_when, fields, source, path)
-    for kind, condition in definition.work.orders_first.items():
-        yield from faults_of_condition(condition, fields, source, ("work", "orders_first", kind))
+    yield from _duplicates(source, ("work", "documentation"), [x.code for x in work.documentation])
+    yield from _duplicates(source, ("work", "duties"), [x.code for x in work.duties])
+    for path, condition in conditions.items():
+        yield from faults_of_condition(condition, testable(fields), source, ("work", *path))
     answers = {name: [value] for name, value in definition.work.urgent_answers.items()}
     yield from faults_of_condition(answers, fields, source, ("work", "urgent_answers"))
     why = fields.get(definition.work.urgent_why)
@@ -149,23 +158,11 @@ def _reported_done(definition: CaseTypeDefinition, source: Any) -> Iterator[Faul
 
 
 def _is_well_formed(rule: FormRule) -> bool:
-    """Return whether a form rule has enough fields and the right parameters.
-
-    Only a `within` rule has `days`, and only a `sum` rule has `total`; each requires its parameter.
-    """
-    enough = len(rule.fields) >= (1 if rule.kind in {"past", "sum"} else 2)
+    """Return whether a form rule has enough fields, and the parameter of its kind alone."""
+    enough = len(rule.fields) >= (1 if rule.kind in RULES_OF_ONE_FIELD else 2)
     two = rule.kind != "within" or len(rule.fields) == 2
-    days = (rule.kind == "within") == (rule.days is not None)
-    return enough and two and days and (rule.kind == "sum") == bool(rule.total)
-
-
-def _find_field(known: dict[str, FieldView], name: str) -> FieldView | None:
-    """Look up a field, or a column of a repeating group such as `pipes.length`."""
-    field_name, _, column = name.partition(".")
-    field = known.get(field_name)
-    if field is None or not column:
-        return field
-    return next((each for each in field.columns if each.name == column), None)
+    given = {name for name in RULE_PARAMETERS.values() if getattr(rule, name) not in (None, "")}
+    return enough and two and given == {RULE_PARAMETERS.get(rule.kind)} - {None}
 
 
 def _interval(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:

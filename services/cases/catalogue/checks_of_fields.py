@@ -10,6 +10,7 @@ from services.cases.catalogue.faults import fault
 from services.cases.catalogue.yaml_lines import Path
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.publishing import Fault
+from services.cases.contract.types.roles import ROLES
 
 CONDITION_FIELD_TYPES = frozenset({"choice", "choices", "yes_no"})
 """Field types that conditions (`shown_when`, `required_when`) may refer to."""
@@ -55,6 +56,27 @@ def faults_of_condition(
                 yield fault("impossible_value", source, path, field=other, value=value)
 
 
+def testable(fields: dict[str, FieldView]) -> dict[str, FieldView]:
+    """Return what a condition about the approval can name, as `approval.facts_of` answers it."""
+    answered = {
+        name: field
+        if field.type in CONDITION_FIELD_TYPES
+        else field.model_copy(update={"type": "yes_no"})
+        for name, field in fields.items()
+    }
+    columns = ((name, each) for name, field in fields.items() for each in field.columns)
+    return answered | {f"{name}.{x.name}": x for name, x in columns if x.type == "choice"}
+
+
+def find_field(known: dict[str, FieldView], name: str) -> FieldView | None:
+    """Look up a field, or a column of a repeating group such as `pipes.length`."""
+    field_name, _, column = name.partition(".")
+    field = known.get(field_name)
+    if field is None or not column:
+        return field
+    return next((each for each in field.columns if each.name == column), None)
+
+
 def _type_specific_keys(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:
     """Check that `choices`, `kind` and `refers_to` are set on exactly the field types that use
     them.
@@ -70,6 +92,11 @@ def _type_specific_keys(field: FieldView, source: Any, path: Path) -> Iterator[F
         yield fault("refers_misplaced", source, path)
     if field.touches and (field.type != "yes_no" or "columns" in path):
         yield fault("touches_misplaced", source, path)
+    if field.role and (field.type not in ROLES.get(field.role, ()) or "columns" in path):
+        yield fault("role_misplaced", source, (*path, "role"))
+    leads = {choice.leads_to for choice in field.choices} - {""}
+    if leads and (field.type != "choice" or "columns" in path or source.get("code") in leads):
+        yield fault("leads_misplaced", source, path)
 
 
 def _limits(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:

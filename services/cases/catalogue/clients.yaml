@@ -1,5 +1,5 @@
-# The form fields that identify a case's client: the business or owner for whom the firm applies. A form uses one of the
-# two field sets. This file is not part of a case type's version.
+# The roles of the fields that identify a case's client: the business or owner for whom the firm applies. A form uses one
+# of the two sets. This file is not part of a case type's version.
 
 # A business that will hold the permit itself.
 - kind: business

@@ -16,7 +16,7 @@ from services.cases.contract.types.enums import ChangeKind
 from services.cases.contract.types.publishing import NewerVersion, TypeChange
 
 COMPARED_ATTRIBUTES: Mapping[ChangeKind, tuple[str, ...]] = {
-    "type_changed": ("type", "whole", "kind", "accept", "refers_to", "touches"),
+    "type_changed": ("type", "whole", "kind", "accept", "refers_to", "touches", "role"),
     "conditions_changed": ("shown_when", "required_when"),
     "choices_changed": ("choices", "columns"),
     "limits_changed": ("minimum", "maximum", "max_length", "unit", "fewest", "most"),
@@ -38,6 +38,8 @@ NON_BINDING_TERMS = frozenset(
         "preconditions",
         "quick",
         "work",
+        "approval",
+        "decision",
     }
 )
 """Case type keys whose change does not force drafts to upgrade: descriptions, and terms that apply

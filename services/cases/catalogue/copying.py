@@ -62,7 +62,7 @@ def _drop_reason(
     if name not in target.fields:
         return "gone"
     for reason, names in prefill().not_copied.items():
-        if name in names:
+        if (source.fields[name].role or name) in names:
             return reason
     if _has_passed(target.fields[name], value, today):
         return "date_passed"
@@ -74,17 +74,19 @@ def _drop_reason(
 
 
 def _has_passed(requested: FieldView, value: Any, today: date) -> bool:
-    planned = requested.type == "date" and requested.name != prefill().person.certificate_date
+    planned = requested.type == "date" and requested.role != prefill().person.certificate_date
     return planned and str(value) < today.isoformat()
 
 
-def fitting_answers(names: list[str], form: Values, target: CaseType) -> Iterator[tuple[str, Any]]:
-    """Yield the named fields' answers that are valid in the target form."""
-    for name in names:
-        value = form.get(name)
-        if value is None or name not in target.fields:
+def fitting_answers(
+    roles: list[str], answers: Values, target: CaseType
+) -> Iterator[tuple[str, Any]]:
+    """Yield the answers, given by role, that are valid in the target form, with its field names."""
+    for role in roles:
+        field, value = target.field(role), answers.get(role)
+        if value is None or field is None:
             continue
         try:
-            yield name, target.normalise({name: value})[name]
+            yield field.name, target.normalise({field.name: value})[field.name]
         except InvalidForm:
             continue

@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from services.cases.contract.types.approvals import ApprovalTerms, DecisionTerms
 from services.cases.contract.types.catalogue import FieldView, FormRule, QuickForm, StepView
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import CaseClass, Texts, Topic
@@ -58,7 +59,10 @@ class CaseTypeDefinition(Message):
     answer_weeks: int = Field(default=3, ge=1, le=26)
     """Default number of weeks that a firm has to answer a deficiency letter."""
     lapse_years: int | None = Field(default=3, ge=1, le=10)
-    """Years after which an unused approval lapses; None if it never lapses."""
+    """Years after which an unused permit to build lapses; None if it never lapses."""
+    approval: list[ApprovalTerms] = []
+    """What an approval means. The default is a permit to build, which the work waits for."""
+    decision: DecisionTerms | None = None
     work: WorkTerms | None = None
     """Orders, documentation and obligations that follow approval; None if nothing is built."""
     letters: list[Literal["receipt", "deficiency", "decision", "statement"]] = []

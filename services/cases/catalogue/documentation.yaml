@@ -99,3 +99,10 @@ separator_papers:
 emptying_agreement:
   kind: TOMMEAVTALE
   label: {nb: Tømmeavtale, nn: Tømmeavtale, en: Emptying agreement}
+operating_manual:
+  kind: FDV
+  label: {nb: Driftsinstruks (FDV), nn: Driftsinstruks (FDV), en: Operating manual}
+  help:
+    nb: For pumpestasjon og fordrøyningsanlegg, med tegninger, datablad og vedlikeholdsplan.
+    nn: For pumpestasjon og fordrøyingsanlegg, med teikningar, datablad og vedlikehaldsplan.
+    en: For a pumping station or retention works, with drawings, data sheets and a maintenance plan.

@@ -35,3 +35,23 @@ digging_permit:
     nb: Hastearbeid i vei eller park kan starte etter muntlig melding. Søk kommunen om gravetillatelse etterpå, og skriv saksnummeret her. Ble det ikke gravd der, skriv det.
     nn: Hastearbeid i veg eller park kan starte etter munnleg melding. Søk kommunen om graveløyve etterpå, og skriv saksnummeret her. Vart det ikkje grave der, skriv det.
     en: Urgent work in a road or park may start after a call. Apply to the municipality for a digging permit afterwards, and write its case number here. If you did not dig there, say so.
+meter_fitted:
+  label: {nb: Måleren monteres, nn: Målaren blir montert, en: The meter is fitted}
+  help:
+    nb: Skriv målernummeret og når måleren ble montert. Blir den ikke montert innen fristen, må den leveres tilbake.
+    nn: Skriv målarnummeret og når målaren vart montert. Blir han ikkje montert innan fristen, må han leverast tilbake.
+    en: Write the meter's number and when it was fitted. A meter that is not fitted in time must be returned.
+loaned_meter_returned:
+  number: {nb: Siste avlesning (m³), nn: Siste avlesing (m³), en: Last reading (m³)}
+  label: {nb: Byggevannmåleren leveres tilbake, nn: Byggjevassmålaren blir levert tilbake, en: The building water meter is returned}
+  help:
+    nb: Lever måleren til vannverket når byggevannet ikke trengs lenger. Skriv målernummeret og når den ble levert.
+    nn: Lever målaren til vassverket når byggjevatnet ikkje trengst lenger. Skriv målarnummeret og når han vart levert.
+    en: Hand the meter in when the building water is no longer needed. Write its number and when it was handed in.
+emptying_agreement:
+  kind: TOMMEAVTALE
+  label: {nb: Tømmeavtale ettersendes, nn: Tømmeavtale blir ettersend, en: The emptying agreement is sent}
+  help:
+    nb: Legg ved avtalen med et godkjent tømmefirma.
+    nn: Legg ved avtalen med eit godkjent tømmefirma.
+    en: Attach the agreement with an approved emptying firm.

@@ -70,7 +70,7 @@ def find_problems(definition: CaseTypeDefinition, shown: Values) -> Iterator[Fie
             elif field.type == "rows" and field.name in shown:
                 yield from _missing_in_rows(field, shown[field.name], step.key)
     yield from _unplaced(definition, shown)
-    for name, rule in violated_rules(definition.rules, shown):
+    for name, rule in violated_rules([x for x in definition.rules if not x.warns], shown):
         yield FieldProblem(
             field=name,
             code=f"rule_{rule.kind}",
@@ -145,6 +145,10 @@ def _not_in_future(rule: FormRule, shown: Values) -> bool:
     return all(answer <= today for answer in _answers(rule, shown))
 
 
+def _days_ago(rule: FormRule, shown: Values) -> list[int]:
+    return [(clock.today() - date.fromisoformat(each)).days for each in _answers(rule, shown)]
+
+
 def _adds_up(rule: FormRule, shown: Values) -> bool:
     total, answers = shown.get(rule.total), _answers(rule, shown)
     return total is None or not answers or abs(sum(answers) - total) < ROUNDING
@@ -166,5 +170,8 @@ RULE_CHECKS: dict[RuleKind, Callable[[FormRule, Values], bool]] = {
     "sum": _adds_up,
     "any_of": _any_answered,
     "equal": _all_equal,
+    "waited": lambda rule, shown: all(x >= (rule.days or 0) for x in _days_ago(rule, shown)),
+    "recent": lambda rule, shown: all(x <= (rule.days or 0) for x in _days_ago(rule, shown)),
+    "at_most": lambda rule, shown: all(x <= (rule.limit or 0) for x in _answers(rule, shown)),
 }
 """The check for each rule kind. Dates are stored in ISO format, so they compare as strings."""

@@ -28,7 +28,7 @@ def about_firm(case_type: CaseType, actor: Actor, earlier: Sequence[Values]) -> 
     if "rorlegger" in actor.professions:
         answers = {name: firm[part] for name, part in prefill().firm.items()}
     # An unfinished row would block a form in which the group is optional.
-    if rows_field in case_type.fields and case_type.fields[rows_field].required:
+    if (field := case_type.field(rows_field)) and field.required:
         own = (
             [row for row in form.get(rows_field, []) if row.get("orgnr") == actor.firm_orgnr]
             for form in earlier
@@ -43,8 +43,8 @@ def about_person(
 ) -> Values:
     """Name the responsible person, with a mobile number and certificates that are their own.
 
-    `earlier` are the user's forms, newest first. Of an earlier answer and a registered certificate,
-    the one issued later applies.
+    `earlier` are the user's forms by role, newest first. Of an earlier answer and a registered
+    certificate, the one issued later applies.
     """
     fields = prefill().person
     name = next((form[fields.name] for form in earlier if form.get(fields.name)), None)
@@ -73,7 +73,7 @@ def _first_responsible(case_type: CaseType, actor: Actor, applicant: Applicant) 
         each.holder for each in applicant.certificates if each.type == fields.certificate_type
     ]
     is_one = bool(holders) and all(_same_person(each, holders[0]) for each in holders)
-    return holders[0] if is_one and fields.certificate_number in case_type.fields else actor.name
+    return holders[0] if is_one and case_type.field(fields.certificate_number) else actor.name
 
 
 def _latest_certificate(forms: Sequence[Values], held: Sequence[Certificate]) -> Values:

@@ -52,6 +52,8 @@ outlet_highest_pe: 49
 # ^ Forurensningsforskriften chapter 12 covers outlets below 50 population equivalents (pe).
 outlet_house_pe: 5
 # ^ A dwelling counts as at least five population equivalents (pe).
+neighbour_notice_days: 28
+# ^ Forurensningsforskriften sections 12-4 and 15-4: those affected get four weeks to comment before the application.
 
 # Stormwater.
 retention_litres_per_m2: 27

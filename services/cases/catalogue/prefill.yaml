@@ -1,5 +1,5 @@
-# What a new draft starts with; fields that a form lacks are skipped. This file is not part of a case type's version,
-# because it does not affect what a case must contain.
+# What a new draft starts with, by role; fields that a form lacks are skipped. This file is not part of a case type's
+# version, because it does not affect what a case must contain.
 
 # Copied from the case that the new draft follows up: location and client.
 reference:
@@ -61,13 +61,11 @@ not_copied:
     - business_email
   meter:
     - meter_number
-    - meter_reading
     - old_meter_number
     - old_meter_reading
     - new_meter_number
     - new_meter_reading
     - handed_out_on
-    - fitted_on
   this_job:
     - own_reference
     - order_number
@@ -76,6 +74,7 @@ not_copied:
     - framework_plan_case
     - earlier_case
     - followed_case
+    - is_done
     - done_on
     - emptied_on
     - plugs

@@ -8,7 +8,6 @@ from typing import Any
 
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import Values
-from services.cases.contract.types.case import asks_for_dispensation
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.enums import Texts
 from services.chassis.i18n import LANGUAGES, Language, show_date, show_number
@@ -17,7 +16,9 @@ from services.chassis.norway import Property, format_orgnr, show_phone
 YES: Texts = {"nb": "Ja", "nn": "Ja", "en": "Yes"}
 NO: Texts = {"nb": "Nei", "nn": "Nei", "en": "No"}
 _TECHNICAL_TYPES = frozenset({"number", "choice", "choices", "rows"})
-_DETAIL_SUFFIXES = ("meter_number", "_other")
+_STATED_ROLES = frozenset(
+    {"meter_number", "old_meter_number", "new_meter_number", "stop_fees", "needs_dispensation"}
+)
 _COMMON_STEPS = frozenset({"property", "parties", "attachments"})
 
 
@@ -45,8 +46,19 @@ def answers_for_receipt(
     }
 
 
-def technical_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, Texts]]:
-    """Return the label and value of the answers that specify the work, without its descriptions.
+def stated_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, Texts]]:
+    """Return the label and value of the answers that a decision, acceptance or statement lists."""
+    terms = case_type.definition.decision
+    names = terms.states if terms else _stated_by_default(case_type, values)
+    return [
+        (field.label, {x: format_answer(field, values[name], {}, x) for x in LANGUAGES})
+        for name, field in case_type.fields.items()
+        if name in names and name in values
+    ]
+
+
+def _stated_by_default(case_type: CaseType, values: Values) -> list[str]:
+    """Return the fields that specify the work, without its descriptions.
 
     Where work follows, dates are only plans, except the period that obligations count from.
     Any other permit, such as a dispensation, is defined by its dates and short texts.
@@ -54,17 +66,16 @@ def technical_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, 
     work = case_type.definition.work
     types = _TECHNICAL_TYPES if work else _TECHNICAL_TYPES | {"date", "text"}
     ends = {each.counted_from for each in (work.duties if work else [])} & values.keys()
-    names = {*ends, "planned_start"} if ends else set()
-    if asks_for_dispensation(values):
-        names |= {"needs_dispensation", "dispensation_rule"}
     steps = (each for each in case_type.definition.steps if each.key not in _COMMON_STEPS)
     return [
-        (field.label, {x: format_answer(field, values[field.name], {}, x) for x in LANGUAGES})
+        field.name
         for step in steps
         for field in step.fields
-        if field.name in values
-        and field.name != "own_reference"  # it is in the letter's head
-        and (field.type in types or field.name in names or field.name.endswith(_DETAIL_SUFFIXES))
+        if field.role != "own_reference"  # it is in the letter's head
+        if field.type in types
+        or field.name in ends
+        or (ends and field.role == "planned_start")
+        or field.role in _STATED_ROLES
     ]
 
 
@@ -75,7 +86,7 @@ def kind_of_work(case_type: CaseType, values: Values) -> str:
     return "\n".join(
         f"{x.label['nb'].rstrip('?')}: {format_answer(x, values[x.name], {}, 'nb')}"
         for x in choices
-        if x.name in values and (x is choices[0] or x.name == "meter_work")
+        if x.name in values and (x is choices[0] or x.role == "meter_work")
     )
 
 
@@ -116,9 +127,10 @@ def format_answer(
 
 
 def _row(field: FieldView, row: Values, language: Language) -> str:
-    """Format a row of a repeating group as one line, such as `Vann, 32 mm, PE`."""
-    return ", ".join(
-        format_answer(column, row[column.name], {}, language)
-        for column in field.columns
-        if column.name in row
-    )
+    """Format a row as one line, such as `Vann, 32 mm, PE`. A value that needs its label gets it."""
+    cells = []
+    for column in (each for each in field.columns if each.name in row):
+        is_clear = column.type in ("choice", "text") or column.unit
+        label = "" if is_clear else f"{column.label[language].rstrip('?')}: "
+        cells.append(label + format_answer(column, row[column.name], {}, language))
+    return ", ".join(cells)

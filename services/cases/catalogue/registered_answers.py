@@ -15,13 +15,13 @@ CLIENT_NAME, CLIENT_ADDRESS = "owner_name", "owner_address"
 def as_client(case_type: CaseType, person: ClientView) -> dict[str, Any]:
     """Return the answers that name the person as the client of the work."""
     address = ", ".join(person.address.splitlines())[:200]
-    answers = {CLIENT_NAME: person.name, CLIENT_ADDRESS: address}
+    answers = case_type.roles.write({CLIENT_NAME: person.name, CLIENT_ADDRESS: address})
     return {name: value for name, value in answers.items() if name in case_type.fields}
 
 
 def with_client(case_type: CaseType, person: ClientView, typed: dict[str, Any]) -> dict[str, Any]:
     """Return the typed answers, with the person as the client unless they name another."""
-    if typed.get(CLIENT_NAME) not in (None, "", person.name):
+    if case_type.roles.read(typed).get(CLIENT_NAME) not in (None, "", person.name):
         return typed
     return typed | {x: typed.get(x) or own for x, own in as_client(case_type, person).items()}
 
@@ -29,7 +29,8 @@ def with_client(case_type: CaseType, person: ClientView, typed: dict[str, Any]) 
 def client_answers_of(case_type: CaseType, form: dict[str, Any], person: ClientView) -> set[str]:
     """Return the answers about the client that repeat the person's details, and so follow them."""
     own = as_client(case_type, person)
-    is_client = form.get(CLIENT_NAME) == own.get(CLIENT_NAME)
+    field = case_type.roles.name(CLIENT_NAME)
+    is_client = form.get(field) == own.get(field)
     return {name for name, value in own.items() if is_client and form.get(name) == value}
 
 

@@ -23,6 +23,7 @@ def json_schema(definition: CaseTypeDefinition) -> Schema:
     """Return the JSON Schema that a complete form must satisfy, with titles in bokmål."""
     fields = list(definition.fields())
     by_name = {field.name: field for field in fields}
+    rules = [rule for rule in definition.rules if not rule.warns]
     requested = [field for field in fields if not field.touches]
     always = [field.name for field in requested if field.required and not field.shown_when]
     return {
@@ -34,11 +35,11 @@ def json_schema(definition: CaseTypeDefinition) -> Schema:
         "required": always,
         "allOf": [
             *(rule for field in requested for rule in _rules(field, by_name)),
-            *(_any_of(rule, by_name) for rule in definition.rules if rule.kind == "any_of"),
+            *(_any_of(rule, by_name) for rule in rules if rule.kind == "any_of"),
         ],
         RULES: [
             rule.model_dump(mode="json", exclude_defaults=True)
-            for rule in definition.rules
+            for rule in rules
             if rule.kind != "any_of"
         ],
     }

@@ -9,6 +9,8 @@ from typing import Any
 import yaml
 from pydantic import BaseModel
 
+from services.cases.catalogue.form_check import condition_values
+
 
 class DeemedGrantRule(BaseModel):
     """The section under which an application may count as granted, and its exceptions."""
@@ -18,11 +20,8 @@ class DeemedGrantRule(BaseModel):
 
     def applies_to(self, form: dict[str, Any]) -> bool:
         """Return whether no answer exempts the case. An unanswered question exempts nothing."""
-        for name, exempt in self.unless_only.items():
-            answer = form.get(name)
-            if answer and set(answer if isinstance(answer, list) else [answer]) <= set(exempt):
-                return False
-        return True
+        given = ((condition_values(form.get(x)), exempt) for x, exempt in self.unless_only.items())
+        return not any(answers and answers <= set(exempt) for answers, exempt in given)
 
 
 class StatutoryTypes(BaseModel):

@@ -3,7 +3,7 @@
 # An undecided application counts as granted after six weeks, by this section of forurensningsforskriften.
 # `unless_only` exempts a case in which a question is answered with nothing but the listed choices.
 deemed_grants:
-  UTSL: {section: 12-5}
+  UTSL: {section: 12-5, unless_only: {wants_exemption: ["yes"]}}
   PASL-OLJE:
     section: 15-5
     unless_only:

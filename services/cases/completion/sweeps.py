@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.cases.case import records
+from services.cases.case.guarded import GuardedCase
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.events.completion import DocumentationReminded
 from services.cases.contract.events.duties import DutyReminded
@@ -59,6 +60,7 @@ def lapse_approvals(work: Work) -> int:
     """
     handled = 0
     for row in due.lock_lapsing(work.session, work.now):
+        row.lapses_at = GuardedCase(work, row).lapses_at
         if row.lapses_at is None:
             continue
         warnings = [warning for warning in lapse_warnings(row.lapses_at) if warning <= work.now]

@@ -82,7 +82,7 @@ class GuardContext:
     """Whether the firm has reported that the work has started."""
     lapses_at: datetime | None = None
     work_follows: bool = False
-    """Whether the case type has work to order, report and document after approval."""
+    """Whether the case has work to order, report and document after approval."""
     orders_offered: bool = True
     """Whether the utility has the orders module switched on."""
     orders_first: bool = False

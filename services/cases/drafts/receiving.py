@@ -38,6 +38,8 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     row.received_at = row.complete_at = row.submitted_at
     case.note("issue_letter", {"letter": "receipt"}, actor=by)  # the documents service renders it
     row.firm_news_at = None  # the automatic receipt is not an unread change
+    if row.by_role.get("wants_delay"):  # forvaltningsloven section 42 requires an answer
+        case.await_answer()
     if followed is not None:
         refer(followed, case)
     grant = deemed_grant.find(case)
@@ -46,6 +48,7 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
         actor=by,
         received_at=row.received_at,
         expected_by=min(grant.at, row.expected_by or grant.at) if grant else row.expected_by,
+        approval=case.approval,
         is_appeal=row.lifecycle == "appeal",
         zone=case.zone_contact,
         **answers_for_receipt(case.type, row.form, filenames),

@@ -305,17 +305,16 @@ def _party(row: Case, firm: KnownFirm, role: PartyRole) -> CaseParty:
 
 def _form(case_type: CaseType, legacy: LegacyCase) -> dict[str, Any]:
     """Build form answers from the imported values that the case type has fields for."""
-    fields = case_type.fields
     form: dict[str, Any] = {}
     if legacy.place and case_type.property_field:
         form[case_type.property_field] = [legacy.place.model_dump(mode="json")]
-    for name, text in (
+    for roles, text in (
         (("owner_name", "business_name"), legacy.client),
         (("description", "place_description"), legacy.description),
     ):
-        field = next((each for each in name if each in fields), None)
+        field = next(filter(None, map(case_type.field, roles)), None)
         if field and text:
-            form[field] = text[: fields[field].max_length or len(text)]
+            form[field.name] = text[: field.max_length or len(text)]
     return form
 
 

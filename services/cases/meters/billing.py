@@ -135,7 +135,14 @@ def _meters(line: MeterSwapView) -> tuple[str, str]:
 
 def _content(line: MeterSwapView) -> tuple[object, ...]:
     place = line.property.key, street_of(line.property.address)
-    return *_meters(line), line.old_reading, line.new_reading or 0, line.done_on, *place
+    return (
+        *_meters(line),
+        line.old_reading,
+        line.new_reading or 0,
+        line.done_on,
+        line.stops_fees,
+        *place,
+    )
 
 
 def _append(work: Work, row: Case, line: MeterSwapView) -> None:

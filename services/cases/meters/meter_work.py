@@ -8,6 +8,7 @@ from typing import Any, get_args
 from services.cases.case import records
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
+from services.cases.catalogue.form_check import condition_holds
 from services.cases.catalogue.receipt import format_answer
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER
 from services.cases.contract.errors import ActionNotOpen
@@ -36,17 +37,18 @@ DONE_ON: Texts = {"nb": "Utført", "nn": "Utført", "en": "Done on"}
 def view(case: GuardedCase) -> MeterWork | None:
     """Return what the actor may send. A firm can add the new meter, and the final reading."""
     row, actor, asked = case.row, case.actor, swaps.asked_fields(case)
-    if not asked or row.work_status not in {*APPROVED, *BUILDING, "closed"}:
+    if not swaps.concerns_billing(case) or row.work_status not in {*APPROVED, *BUILDING, "closed"}:
         return None
     missing = swaps.missing_answers(case)
     if case.by_firm:
         asked = _asked_of_firm(case, asked, missing)
-    if not asked or not (case.by_firm or actor.has(*EDITOR_ROLES)):
+    has_day = row.work_status == "closed" and not case.by_firm
+    if not (asked or has_day) or not (case.by_firm or actor.has(*EDITOR_ROLES)):
         return None
     job = case.work.session.get(MeterJob, row.id) if row.work_status == "closed" else None
     if row.work_status == "closed" and not (job and (job.is_waiting or not case.by_firm)):
         return None
-    form = {} if case.by_firm else row.form_for(actor)
+    form = {} if case.by_firm else case.type.roles.read(row.form_for(actor))
     values: dict[MeterWorkField, str] = {
         name: str(form.get(name, "")).removesuffix(".0") for name in asked
     }
@@ -90,11 +92,12 @@ def report(case: LockedCase, request: ReportMeterWork) -> None:
     job, done_on = case.work.session.get(MeterJob, row.id), given.pop("done_on", None)
     if done_on and done_on > local_day(case.work.now):
         raise InvalidRequest(errors=[FieldError(field="done_on", code="meter_date_ahead")])
-    answers = {k: v for k, v in case.type.normalise(given).items() if v is not None}
+    named = case.type.normalise(case.type.roles.write(given))
+    answers = {name: value for name, value in named.items() if value is not None}
     is_new_day = bool(job and done_on and done_on != job.done_on)
     has_reading = "old_meter_reading" in given or not swaps.needs_reading(case, done_on)
     if is_new_day and has_reading and swaps.form_has_day(case):  # reopening deletes the job
-        answers[swaps.DAY_OF_WORK] = done_on.isoformat()
+        answers[case.type.roles.name(swaps.DAY_OF_WORK)] = done_on.isoformat()
     rows = _answer(case, answers)
     if allowed.is_doubted:
         swaps.DOUBTED.set(row, None)
@@ -150,8 +153,9 @@ def withdraw(case: LockedCase) -> None:
     row = case.row
     if "old_meter_reading" in swaps.asked_fields(case):
         swaps.CONFIRMED.set(row, swaps.MeterData(is_cancelled=True))
-    if swaps.form_has_day(case) and swaps.asked_fields(case):
-        case.set_form({k: v for k, v in row.form.items() if k != swaps.DAY_OF_WORK})
+    if swaps.form_has_day(case) and swaps.concerns_billing(case):
+        day = case.type.roles.name(swaps.DAY_OF_WORK)
+        case.set_form({k: v for k, v in row.form.items() if k != day})
         submissions.add(case.work, row, corrects=True)
 
 
@@ -161,10 +165,10 @@ def _answer(case: LockedCase, answers: dict[str, Any]) -> list[records.Row]:
     changed = {name: value for name, value in answers.items() if value != before.get(name)}
     if not changed:
         return []
-    kind = {}
-    if swaps.KIND in case.type.fields and swaps.KIND not in before:
-        has_old, has_new = OLD_METER in answers, NEW_METER in answers
-        kind = {swaps.KIND: "replace" if has_old and has_new else "remove" if has_old else "new"}
+    kind, field = {}, case.type.field(swaps.KIND)
+    if field and field.name not in before and condition_holds(field.shown_when, before):
+        has_old, has_new = (x in case.type.roles.read(answers) for x in (OLD_METER, NEW_METER))
+        kind = {field.name: "replace" if has_old and has_new else "remove" if has_old else "new"}
     case.set_form(case.type.visible(before | case.type.normalise(kind) | changed))
     doubts = [x for x in about_meters(case, is_reported_now=True) if x.field in changed]
     errors = [FieldError(field="", code=x.code, facts={"value": x.value}) for x in doubts]

@@ -11,6 +11,7 @@ from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_
 from services.cases.contract.types.enums import Status
 from services.cases.domain.statuses import ENDED
 from services.cases.model import Case
+from services.cases.model.case_indexes import answer_to, field_of
 
 VOID: frozenset[Status] = ENDED - {"closed"}
 """Statuses in which a case's report no longer counts, so that it can be sent again."""
@@ -39,15 +40,15 @@ def find_last_report(session: Session, case: Case, number: str) -> MeterReport |
     reports = [MeterReport(each, fitted=True) for each in fittings]
     removals = session.scalars(select_reports(case, OLD_METER, number).limit(MAX_REPORTS))
     reports += [
-        MeterReport(each, fitted=False) for each in removals if removes_old_meter(each.form)
+        MeterReport(each, fitted=False) for each in removals if removes_old_meter(each.by_role)
     ]
     return max(reports, key=lambda report: report.case.sent_order, default=None)
 
 
-def select_reports(case: Case, field: str, number: str) -> Select[Case]:
+def select_reports(case: Case, role: str, number: str) -> Select[Case]:
     """Select the earlier cases with the number in a meter field, newest first.
 
-    The field name is inlined, because PostgreSQL cannot match a parameter to an expression index.
+    The role is inlined, because PostgreSQL cannot match a parameter to an expression index.
     """
     earlier = Case.submitted_at < case.submitted_at if case.submitted_at else None
     return (
@@ -55,8 +56,8 @@ def select_reports(case: Case, field: str, number: str) -> Select[Case]:
         .where(
             Case.utility == case.utility,
             Case.submitted_at.is_not(None) if earlier is None else earlier,
-            text(f"form ? '{field}'"),
-            literal_column(f"meter_key(form ->> '{field}')") == func.meter_key(number),
+            text(f"form ? {field_of(role)}"),
+            literal_column(f"meter_key({answer_to(role)})") == func.meter_key(number),
             Case.status.not_in(VOID),
             Case.stage.is_distinct_from("not_accepted"),
             func.coalesce(literal_column("decision ->> 'outcome'"), "").not_in(NOT_GRANTED),

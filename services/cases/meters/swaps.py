@@ -10,10 +10,9 @@ from typing import Literal
 
 from pydantic import BaseModel
 
-from services.cases.case import done_report
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.plugins import PluginData
-from services.cases.catalogue.form_check import Values, condition_holds
+from services.cases.catalogue.form_check import Values, condition_holds, required
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_meter
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.meters import MeterSwapView, MeterWorkField
@@ -27,7 +26,7 @@ from services.chassis.ids import new_id
 
 KIND = "meter_work"
 """The answer that says what is done. A case on paper may lack it."""
-DAY_OF_WORK = "fitted_on"
+DAY_OF_WORK = "done_on"
 OLD: tuple[MeterWorkField, ...] = ("old_meter_number", "old_meter_reading")
 NEW: tuple[MeterWorkField, ...] = ("new_meter_number", "new_meter_reading")
 
@@ -51,26 +50,38 @@ DOUBTED = PluginData("meter_doubt", Doubted)
 
 
 def asked_fields(case: GuardedCase) -> list[MeterWorkField]:
-    """Return the fields about a meter that the case fits or removes. This runs no query."""
-    fields = case.type.fields
-    if OLD_METER not in fields and NEW_METER not in fields:
+    """Return the roles about a meter that the case fits or removes. This runs no query."""
+    kind, old_field = case.type, case.type.field(OLD_METER)
+    if not (old_field or kind.field(NEW_METER)):
         return []
-    shown = case.type.visible(case.row.form)
-    is_unknown = (
-        KIND in fields and KIND not in shown and condition_holds(fields[KIND].shown_when, shown)
-    )
+    shown = kind.visible(case.row.form)
+    answers = kind.roles.read(shown)
 
-    def is_asked(name: str) -> bool:
-        return name in fields and (is_unknown or condition_holds(fields[name].shown_when, shown))
+    def is_shown(role: str) -> bool:
+        field = kind.field(role)
+        return field is not None and condition_holds(field.shown_when, shown)
 
-    old = OLD if removes_old_meter(shown) and is_asked(OLD_METER) else ()
-    new = NEW if is_asked(NEW_METER) else ()  # a meter that is only moved has a reading too
-    return [name for name in (*old, *new) if is_asked(name)]
+    is_unknown = KIND not in answers and is_shown(KIND)
+    asked = [x for x in (*OLD, *NEW) if is_shown(x) or (is_unknown and kind.field(x))]
+    is_optional = old_field and not (is_unknown or required(old_field, shown))
+    has_none = is_optional and answers.keys().isdisjoint(OLD)
+    old = OLD if OLD_METER in asked and removes_old_meter(answers) and not has_none else ()
+    new = NEW if NEW_METER in asked else ()  # a meter that is only moved has a reading too
+    return [role for role in (*old, *new) if role in asked]
+
+
+def stops_fees(case: GuardedCase) -> bool:
+    return case.type.roles.read(case.row.form).get("stop_fees") is True
+
+
+def concerns_billing(case: GuardedCase) -> bool:
+    """Return whether the case fits or removes a meter, or stops the fees."""
+    return bool(asked_fields(case)) or stops_fees(case)
 
 
 def missing_answers(case: GuardedCase) -> list[MeterWorkField]:
     """Return what a line needs of the form. A number that the import would refuse is none."""
-    shown = case.type.visible(case.row.form)
+    shown = case.type.answers(case.row.form)
     given = {
         "old_meter_number": not number_fault(str(shown.get(OLD_METER, ""))),
         "old_meter_reading": reading_of(shown, "old") is not None,
@@ -90,9 +101,8 @@ def needs_reading(case: GuardedCase, done_on: date | None) -> bool:
 
 
 def reading_of(shown: Values, meter: Literal["old", "new"]) -> float | None:
-    """Return a form's reading. A utility's own form may use the name for another type."""
-    value = shown.get(f"{meter}_meter_reading")
-    return value if isinstance(value, int | float) else None
+    reading: float | None = shown.get(f"{meter}_meter_reading")
+    return reading
 
 
 def follow_status(case: GuardedCase, before: Status) -> None:
@@ -100,7 +110,7 @@ def follow_status(case: GuardedCase, before: Status) -> None:
     row, session = case.row, case.work.session
     is_reopened = before in ("closed", "appealed") and row.status in {*BEING_HANDLED, *APPROVED}
     was_accepted = before in APPROVED or (before == "appealed" and row.completed_on)
-    if not ((is_reopened or (row.status == "closed" and was_accepted)) and asked_fields(case)):
+    if not ((is_reopened or (row.status == "closed" and was_accepted)) and concerns_billing(case)):
         return
     register.lock(session, row.utility)
     job = session.get(MeterJob, row.id)
@@ -127,7 +137,7 @@ def compare_returned(case: GuardedCase) -> None:
     returned = next((x.number for x in answered if x.terms.code == "meter_returned"), None)
     if returned is None or "old_meter_reading" not in asked_fields(case):
         return
-    reported = reading_of(case.type.visible(row.form), "old")
+    reported = reading_of(case.type.answers(row.form), "old")
     is_same = reported is not None and int(reported) == int(returned)  # fitters omit the litres
     CONFIRMED.set(row, MeterData(returned_reading=None if is_same else returned))
     register.lock(case.work.session, row.utility)
@@ -138,8 +148,8 @@ def compare_returned(case: GuardedCase) -> None:
 
 def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) -> None:
     """Give a finished job its line, or put it on the list of those that lack something."""
-    shown, asked = case.type.visible(case.row.form), asked_fields(case)
-    places = case.type.properties(shown)
+    shown, asked = case.type.answers(case.row.form), asked_fields(case)
+    places = case.type.properties(case.row.form)
     job.missing = [*missing_answers(case), *(() if job.done_on else ("done_on",))]
     if needs_reading(case, job.done_on) and "old_meter_reading" not in job.missing:
         job.missing = ["old_meter_reading", *job.missing]
@@ -156,17 +166,16 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
             new_number=str(shown.get(NEW_METER, "")),
             new_reading=reading_of(shown, "new"),
             size=str(shown.get("meter_size", "")),
+            stops_fees=stops_fees(case),
         )
         billing.set_line(case.work, case.row, job, line, even_if_repeated=even_if_repeated)
 
 
 def form_has_day(case: GuardedCase) -> bool:
-    """Return whether the form has a day of the work. A utility's own may use the name otherwise."""
-    field = case.type.fields.get(DAY_OF_WORK)
-    return bool(field and field.type == "date" and case.row.form.get(DAY_OF_WORK))
+    return DAY_OF_WORK in case.type.roles.read(case.row.form)
 
 
 def _day_in_form(case: GuardedCase) -> date | None:
     """Return the form's day of the work, unless that was a plan."""
-    day = date.fromisoformat(case.row.form[DAY_OF_WORK]) if form_has_day(case) else None
-    return day if day and done_report.had_come(case, day) else None
+    day = case.type.roles.read(case.row.form).get(DAY_OF_WORK)
+    return day if day and case.had_come(day := date.fromisoformat(day)) else None

@@ -35,9 +35,9 @@ def about_meters(case: GuardedCase, *, is_reported_now: bool = False) -> list[An
     The register changes, so an accepted case is compared with it only when it reports something,
     and until staff have checked a doubt about that.
     """
-    if case.row.form.keys().isdisjoint((OLD_METER, NEW_METER)):
+    shown = case.type.answers(case.row.form)
+    if shown.keys().isdisjoint((OLD_METER, NEW_METER)):
         return list(_properties(case))  # the new meter's number may be sent later
-    shown = case.type.visible(case.row.form)
     is_current = is_reported_now or case.row.status in {"draft", *BEING_HANDLED}
     is_current |= bool(DOUBTED.get(case.row))
     found: dict[str, AnswerWarning] = {}
@@ -78,7 +78,7 @@ def _against_register(case: GuardedCase, shown: Values) -> Iterator[AnswerWarnin
     if case.by_firm and not case.actor.firm_approved:
         return
     old, new = str(shown.get(OLD_METER, "")), str(shown.get(NEW_METER, ""))
-    places = [Place.of(each) for each in case.type.properties(shown)[:1]]
+    places = [Place.of(each) for each in case.type.properties(case.row.form)[:1]]
     keys = meter_key(old), meter_key(new)
     found = register.list_near(session, utility, places, keys, without_case=case.row.number)
     if not (found and places and identity.uses(session, utility, "meters")):
@@ -144,7 +144,7 @@ def _properties(case: GuardedCase) -> Iterator[AnswerWarning]:
     places = case.type.properties(case.type.visible(case.row.form))
     if len(places) > 1:
         first = places[0].address or places[0].plot
-        yield warning(case.type, case.type.property_field, "meter_on_first_property", first)
+        yield warning(case.type, "properties", "meter_on_first_property", first)
 
 
 def _already_reported(

@@ -5,11 +5,21 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any, get_args
 
-from sqlalchemy import Column, Computed, ForeignKeyConstraint, Text, UniqueConstraint, select
+from sqlalchemy import (
+    Column,
+    ColumnElement,
+    Computed,
+    ForeignKeyConstraint,
+    Text,
+    UniqueConstraint,
+    literal_column,
+    select,
+)
 from sqlalchemy.dialects.postgresql import JSONB, TSVECTOR
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
 from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.approvals import Meaning
 from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
@@ -31,18 +41,20 @@ from services.cases.contract.types.parties import (
     PartyRight,
     PersonRef,
 )
+from services.cases.domain.roles import Roles
 from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
 from services.cases.model.base import Base, Json
 from services.cases.model.case_indexes import (
-    FITTER_FIELD,
+    FITTER,
     INDEXES,
     NOT_DUE,
-    OWN_REFERENCE_FIELD,
+    OWN_REFERENCE,
     PIECES,
     SEARCH,
     SEARCH_TEXT,
+    answer_to,
 )
 from services.cases.model.read_models import current_firm, current_name
 from services.chassis.db.planned import PLANNED
@@ -121,6 +133,8 @@ class Case(Base):
     answers_text: Mapped[str] = mapped_column(default="", deferred=True)
     """The form's free-text answers and the last digits of its meter numbers, for search."""
     form: Mapped[dict[str, Any]]
+    role_fields: Mapped[dict[str, Any] | None]
+    """`Roles.renamed` of the case's type version, so that SQL can read an answer by its role."""
     withheld: Mapped[Withheld | None] = mapped_column(Json(Withheld))
     """What is shielded from firms; None if nothing ever was."""
     unfinished: Mapped[dict[str, Any]] = mapped_column(default=dict)
@@ -152,6 +166,8 @@ class Case(Base):
     plugin_task: Mapped[FirmTask | None] = mapped_column(Text)
     """A task that a plugin has given the firm. Derived like `stage`, and stored for lists."""
     stage: Mapped[Stage | None] = mapped_column(Text)
+    meaning: Mapped[Meaning | None] = mapped_column(Text)
+    """What the approval means. Derived when the case is answered, and stored for lists."""
     deemed_at: Mapped[datetime | None]
     """When the application may count as granted. Derived, and stored for the queue."""
     deemed_checked_at: Mapped[datetime | None]
@@ -222,6 +238,15 @@ class Case(Base):
         return withheld_from(actor, self.withheld).form(self.form)
 
     @property
+    def roles(self) -> Roles:
+        return Roles(self.role_fields or {})
+
+    @property
+    def by_role(self) -> dict[str, Any]:
+        """The form's answers by role."""
+        return self.roles.read(self.form)
+
+    @property
     def draft_values(self) -> dict[str, Any]:
         """All of a draft's field values, both valid and unfinished."""
         return {**self.form, **self.unfinished}
@@ -234,12 +259,12 @@ class Case(Base):
     @property
     def own_reference(self) -> str:
         """The firm's own reference for the job."""
-        return str(self.form.get(OWN_REFERENCE_FIELD) or "")
+        return str(self.form.get(self.roles.name(OWN_REFERENCE)) or "")
 
     @property
     def fitter(self) -> str:
         """The name of the person responsible for the work on site."""
-        return str(self.form.get(FITTER_FIELD) or "")
+        return str(self.form.get(self.roles.name(FITTER)) or "")
 
     @property
     def is_running(self) -> bool:
@@ -380,3 +405,8 @@ def withheld_of(case_id: Mapped[str]) -> Mapped[Withheld | None]:
     """Map `Case.withheld` on a row that is shown without its case being loaded."""
     found = select(Case.withheld).where(Case.id == case_id).correlate_except(Case)
     return column_property(found.scalar_subquery(), expire_on_flush=False)
+
+
+def answer(role: str) -> ColumnElement[str]:
+    """Return the SQL expression for the answer that has a role, as text."""
+    return literal_column(answer_to(role), Text)

@@ -15,17 +15,29 @@ UNFINISHED = text(
     " OR status IN ('approved', 'approved_with_conditions', 'under_construction'))"
 )
 """SQL condition for submitted cases that wait on either side or may be under construction."""
+
+
+def field_of(role: str) -> str:
+    """Return SQL for the name of the form field that has a role; see `Case.role_fields`."""
+    return f"COALESCE(role_fields ->> '{role}', '{role}')"
+
+
+def answer_to(role: str) -> str:
+    """Return SQL for the answer to the field that has a role, as text; null if there is none."""
+    return f"(form ->> {field_of(role)})"
+
+
 PLACED_LAT, PLACED_LON = (
-    f"(CAST(form #>> '{{properties,0,{part}}}' AS double precision))" for part in ("lat", "lon")
+    f"(CAST(form -> {field_of('properties')} -> 0 ->> '{part}' AS double precision))"
+    for part in ("lat", "lon")
 )
 """SQL for the coordinates of the case's first property, in degrees; null if it has none."""
 EXTENT = "form_extent(form)"
 """SQL for the box around the form's properties and drawings; this service defines the function."""
-PLANNED_START = "(form ->> 'planned_start')"
-"""SQL for the form's planned start date; null if the form has no such answer."""
-OWN_REFERENCE_FIELD, FITTER_FIELD = "own_reference", "responsible_name"
-"""The form fields of `blocks/reference.yaml` and `blocks/responsible.yaml` that lists show."""
-FITTER_KEY = f"lower(form ->> '{FITTER_FIELD}')"
+PLANNED_START = answer_to("planned_start")
+OWN_REFERENCE, FITTER = "own_reference", "responsible_name"
+"""The roles of the answers that lists show."""
+FITTER_KEY = f"lower({answer_to(FITTER)})"
 """SQL for the fitter's name as the filter compares it; null if the form names none."""
 PROPOSER_ID = "(proposal #>> '{proposed_by,person_id}')"
 """SQL for the id of the person who proposed the decision; null without a proposal."""
@@ -63,18 +75,18 @@ FOUND_BY = ("search", "pieces", "utility", "firm_id", "updated_at")
 """Columns in the full-text index: a case's words, its utility and firm, and the 180-day period of
 its last change (decision 43).
 """
-METER_FIELDS = ("old_meter_number", "new_meter_number")
-"""The form fields that are indexed by `meter_key`, an SQL function that normalises the number."""
+METER_INDEXES = {"old_meter_number": "ix_case_old_meter", "new_meter_number": "ix_case_new_meter"}
+"""The roles that are indexed by `meter_key`, an SQL function that normalises the number."""
 PAPER_APPEAL = text("lifecycle = 'appeal' AND channel IN ('paper', 'email', 'in_person')")
 
 INDEXES = (
     *(
         Index(
-            f"ix_case_{field}",
-            *("utility", text(f"meter_key(form ->> '{field}')"), "submitted_at"),
-            postgresql_where=text(f"submitted_at IS NOT NULL AND form ? '{field}'"),
+            name,
+            *("utility", text(f"meter_key({answer_to(role)})"), "submitted_at"),
+            postgresql_where=text(f"submitted_at IS NOT NULL AND form ? {field_of(role)}"),
         )
-        for field in METER_FIELDS
+        for role, name in METER_INDEXES.items()
     ),
     Index("ix_case_firm_updated", "utility", "firm_id", "updated_at", "id"),
     Index("ix_case_firm_due", "utility", "firm_id", "due_order", "id"),
@@ -94,7 +106,7 @@ INDEXES = (
         *("utility", "firm_id"),
         postgresql_where=text("firm_asked_at IS NOT NULL"),
     ),
-    Index("ix_case_firm_fitter", "utility", "firm_id", text(FITTER_KEY), "updated_at", "id"),
+    Index("ix_case_fitter", "utility", "firm_id", text(FITTER_KEY), "updated_at", "id"),
     Index("ix_case_draft_age", "updated_at", postgresql_where=text("status = 'draft'")),
     Index("ix_case_firm_type", "utility", "firm_id", "type", "updated_at", "id"),
     Index("ix_case_firm_status", "utility", "firm_id", "status", "updated_at", "id"),
@@ -150,12 +162,12 @@ INDEXES = (
         postgresql_where=text("status = 'awaiting_approval'"),
     ),
     Index(
-        "ix_case_on_map",
+        "ix_case_position",
         *("utility", text(PLACED_LAT), text(PLACED_LON)),
         postgresql_where=UNFINISHED,
     ),
     Index(
-        "ix_case_planned_start",
+        "ix_case_start",
         *("utility", text(PLANNED_START)),
         postgresql_where=TO_BE_BUILT,
     ),

@@ -22,6 +22,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import load_only
 
+from services.cases.contract.types.approvals import WITHOUT_WORK
 from services.cases.domain.transitions.base import BUILDING
 from services.cases.model import Case, Duty
 from services.cases.model.case_indexes import PLANNED_START, TO_BE_BUILT
@@ -52,7 +53,12 @@ def _starting(side: Side) -> Executable:
     """Not prepared: the best index depends on the size of the firm."""
     zone = bindparam("zone", type_=Text)
     in_period = _STARTS_ON.between(bindparam("first"), bindparam("last"))
-    ids = select(Case.id).where(TO_BE_BUILT, in_period, or_(zone == "", Case.zone == zone))
+    ids = select(Case.id).where(
+        TO_BE_BUILT,
+        in_period,
+        func.coalesce(Case.meaning, "").not_in(WITHOUT_WORK),
+        or_(zone == "", Case.zone == zone),
+    )
     chosen = Case.id == _in_calendar(side, ids.order_by(_STARTS_ON, Case.id))
     return select(Case, _STARTS_ON).where(chosen).options(_LOAD_CALENDAR_COLUMNS)
 

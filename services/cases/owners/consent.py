@@ -38,7 +38,7 @@ class Consent:
     @property
     def subject(self) -> Subject:
         row = self.row
-        work = str(row.form.get("description", ""))
+        work = str(row.by_role.get("description", ""))
         return Subject(
             firm_id=row.firm_id,
             owner=row.client_text,

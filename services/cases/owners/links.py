@@ -30,7 +30,7 @@ def hash_of(secret: str) -> str:
 
 
 def contact_in(form: dict[str, Any]) -> str:
-    """Return where a form says that the owner is reached."""
+    """Return where a form, by role, says that the owner is reached."""
     return next((str(form[name]) for name in CONTACT_FIELDS if form.get(name)), "")
 
 

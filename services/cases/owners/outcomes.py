@@ -39,10 +39,12 @@ def outcome_of(row: Case) -> OwnerOutcome:
     if status == "closed" and row.completed_on:
         return "completed"
     if row.decision:
-        return _DECIDED.get(row.decision.outcome, "approved")
+        granted: OwnerOutcome = "statement" if row.meaning == "statement" else "approved"
+        return _DECIDED.get(row.decision.outcome, granted)
     if status in ("draft", *BEING_HANDLED):
         return "handling"
     is_noted = status == "closed" and row.lifecycle == "notice" and row.stage != "not_accepted"
+    is_noted = is_noted and row.meaning != "statement"
     return "accepted" if is_noted or status in (*APPROVED, *BUILDING) else "closed"
 
 

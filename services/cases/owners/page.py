@@ -31,7 +31,7 @@ def page_of(case: VisibleCase, consent: Consent) -> OwnerPage:
     """Build the page, without the text that is shielded from the parties."""
     row, terms = case.row, TERMS.get(case.row)
     form = (row.withheld or Withheld()).form(row.form)
-    described = str(form.get("description", ""))
+    described = str(row.roles.read(form).get("description", ""))
     page = OwnerPage(
         case_id=row.id,
         number=row.number or "",

@@ -33,16 +33,17 @@ class Owners(Plugin):
     def on_transition(self, case: LockedCase, change: Change) -> None:
         row, session = case.row, case.work.session
         if change.action == "send_advance_notice":
-            contact = links.contact_in(row.form)
+            contact = links.contact_in(row.by_role)
             # The form only carried the contact here, and would show it after it was replaced.
-            case.set_form({k: v for k, v in row.form.items() if k not in links.CONTACT_FIELDS})
+            fields = {*map(row.roles.name, links.CONTACT_FIELDS)}
+            case.set_form({k: v for k, v in row.form.items() if k not in fields})
             OWNER.set(row, Owner(contact=contact))
         elif (
             change.action == "submit"
             and row.type in utility_rules.get(session, row.utility).owner_confirms
             and identity.uses(session, row.utility, "owner_links")
         ):
-            contact = links.contact_in(case.type.visible(row.form))
+            contact = links.contact_in(case.type.answers(row.form))
             OWNER.set(row, Owner(must_confirm=True, contact=contact))
 
     def on_form_changed(self, case: LockedCase, before: dict[str, Any]) -> None:
@@ -51,9 +52,9 @@ class Owners(Plugin):
         Only staff undo their own choice of who is to answer.
         """
         row, consent = case.row, Consent(case)
-        given, owner = links.contact_in(row.form), consent.owner
+        given, owner = links.contact_in(row.by_role), consent.owner
         is_other = _identity(case, before) != _identity(case, row.form)
-        is_redirected = given != links.contact_in(before)
+        is_redirected = given != links.contact_in(row.roles.read(before))
         if consent.stored is None or not (is_other or is_redirected):
             return
         if case.by_firm and owner.is_chosen_by_staff and consent.is_open:
@@ -91,5 +92,5 @@ class Owners(Plugin):
 
 def _identity(case: GuardedCase, form: dict[str, Any]) -> tuple[str, list[str]]:
     client = case.type.client(form)
-    name = client.name if client else str(form.get("owner_name", ""))
+    name = client.name if client else str(case.type.roles.read(form).get("owner_name", ""))
     return name, [each.key for each in case.type.properties(form)]

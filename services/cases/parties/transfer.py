@@ -103,7 +103,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
             party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
     row.firm, row.contact, row.addressee = firm, None, None
-    case.set_form(without_reference(row.form))
+    case.set_form(without_reference(row.roles, row.form))
     orders.reassign_to_applicant(work.session, row, previous.firm_id)
     case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])
 
@@ -114,7 +114,9 @@ def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> No
     case_type = case_types.get_newest(work.session, row.utility, row.type, work.now)
     answers = {
         name: value
-        for name, value in without_reference((row.withheld or Withheld()).form(row.form)).items()
+        for name, value in without_reference(
+            row.roles, (row.withheld or Withheld()).form(row.form)
+        ).items()
         if name in case_type.fields and name not in case_type.attachment_fields
     }
     for name in affected(answers, redefined(case.type.definition, case_type.definition)):

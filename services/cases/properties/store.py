@@ -11,18 +11,19 @@ from sqlalchemy.orm import Session, load_only
 
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER
 from services.cases.model import Case, DeliveredItem, Duty, WorkOrder
+from services.cases.model.case import answer
 from services.cases.search.store.same_property import ON_PLOTS, plot_parameters
 from services.cases.store.access import Side, parameters, side_of, visible_to
 from services.chassis.db.work import Work
 
 MAX_CASES = 500
 METER_FIELDS = (OLD_METER, NEW_METER, "meter_number")
-"""The form fields that name a meter, in the order in which the work on them is done."""
+"""The roles that name a meter, in the order in which the work on them is done."""
 _COLUMNS = (
     *(Case.number, Case.type, Case.type_version, Case.type_title, Case.title, Case.case_class),
     *(Case.status, Case.waiting_on, Case.form, Case.withheld, Case.decision, Case.stage),
     *(Case.firm_id, Case.firm_name, Case.firm_orgnr, Case.current_firm, Case.addressee),
-    *(Case.created_at, Case.submitted_at, Case.started_at, Case.completed_on),
+    *(Case.created_at, Case.submitted_at, Case.started_at, Case.completed_on, Case.meaning),
 )
 
 
@@ -57,7 +58,7 @@ def _newest(side: Side) -> Select[*tuple[Any, ...]]:
         .limit(bindparam("limit"))
         .subquery()
     )
-    keys = (func.meter_key(Case.form[field].astext) for field in METER_FIELDS)
+    keys = (func.meter_key(answer(role)) for role in METER_FIELDS)
     return (
         select(Case, newest.c.total, *keys)
         .join(newest, newest.c.id == Case.id)

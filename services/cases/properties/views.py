@@ -30,7 +30,6 @@ from services.cases.model import Case
 from services.cases.properties import store
 
 SEPARATOR_MAKE, SEPARATOR_SIZE = "separator_make", "separator_size"
-"""The fields of `blocks/separator.yaml` that describe the separator."""
 SURVEY_KIND = "INNMALING"
 """The attachment type of as-built surveys."""
 
@@ -62,6 +61,7 @@ def case_of(row: Case) -> PropertyCase:
         case_id=row.id,
         noted=row.status == "approved" and row.case_class == "notice" and not row.has_decision,
         stage=row.stage,
+        meaning=row.meaning,
         completed_on=row.completed_on,
         **_same_in_both(row),
     )
@@ -103,7 +103,7 @@ def _meter_reports(case: TypedCase) -> Iterator[tuple[str, str, PropertyMeterRep
     at = case.row.submitted_at
     if at is None or not case.counts or not any(case.meter_keys.values()):
         return
-    shown = case.type.visible(case.form)
+    shown = case.type.answers(case.form)
     events: dict[str, MeterEvent] = {
         NEW_METER: "fitted",
         OLD_METER: "removed" if removes_old_meter(shown) else "mentioned",
@@ -120,15 +120,15 @@ def _meter_state(reports: Sequence[PropertyMeterReport]) -> MeterEvent:
 
 def separators(session: Session, cases: Sequence[TypedCase]) -> list[PropertySeparator]:
     """Return one separator for each case whose type describes one, with its obligations."""
-    having = [case for case in cases if case.counts and SEPARATOR_MAKE in case.type.fields]
+    having = [case for case in cases if case.counts and case.type.field(SEPARATOR_MAKE)]
     duties = store.list_duties(session, [case.row.id for case in having]) if having else ()
     return [
         PropertySeparator(
             case=case.link,
             type_title=case.row.type_title,
             status=case.row.status,
-            make=str(case.form.get(SEPARATOR_MAKE) or ""),
-            size=_number(case.form.get(SEPARATOR_SIZE)),
+            make=str(case.type.answers(case.form).get(SEPARATOR_MAKE) or ""),
+            size=case.type.answers(case.form).get(SEPARATOR_SIZE),
             duties=[
                 SeparatorDuty(
                     label=duty.terms.label, due_at=duty.due_at, answered_at=duty.answered_at
@@ -139,11 +139,6 @@ def separators(session: Session, cases: Sequence[TypedCase]) -> list[PropertySep
         )
         for case in having
     ]
-
-
-def _number(answer: object) -> float | None:
-    """Return a numeric answer; a utility's own type may have a field of that name with text."""
-    return answer if isinstance(answer, int | float) else None
 
 
 def orders(session: Session, cases: Sequence[TypedCase]) -> list[PropertyOrder]:

@@ -24,7 +24,7 @@ class Match(NamedTuple):
 
 
 def is_notice(case: GuardedCase) -> bool:
-    return NUMBER_FIELD in case.type.fields
+    return case.type.field(NUMBER_FIELD) is not None
 
 
 def find_order(notice: GuardedCase) -> Match | None:
@@ -33,7 +33,7 @@ def find_order(notice: GuardedCase) -> Match | None:
     If no order has that number, guess the address's only open order of the notice's kind.
     """
     row, session = notice.row, notice.work.session
-    places, number = notice.type.properties(row.form), row.form.get(NUMBER_FIELD, "")
+    places, number = notice.type.properties(row.form), row.by_role.get(NUMBER_FIELD, "")
 
     def is_here(each: Case) -> bool:
         return is_same_place(GuardedCase(notice.work, each).type.properties(each.form), places)
@@ -44,7 +44,7 @@ def find_order(notice: GuardedCase) -> Match | None:
         each
         for each in store.list_open_on(session, row.utility, places)
         if is_here(each) and each.work_status != "closed"
-        if row.form.get("order_kind") in (None, each.form.get("order_kind"))
+        if row.by_role.get("order_kind") in (None, each.by_role.get("order_kind"))
     ]
     return Match(found[0], is_guess=True) if len(found) == 1 else None
 

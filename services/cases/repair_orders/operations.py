@@ -43,7 +43,9 @@ def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
     }
     session, utility = work.session, work.actor.utility
     kind = case_types.get_newest(session, utility, statutory_types().repair_order, work.now)
-    case = LockedDraft.begin_for_person(work, kind, request.name, request.postal_address, values)
+    case = LockedDraft.begin_for_person(
+        work, kind, request.name, request.postal_address, kind.roles.write(values)
+    )
     row = case.row
     row.submitted_at = row.received_at = row.complete_at = work.now
     case.move_to_zone(zones.route(session, utility, [request.property]))
@@ -119,7 +121,7 @@ def _send_letter(case: LockedCase) -> None:
     case.emit(
         RepairLetterOrdered,
         repair=order.view(case.row),
-        description=case.row.form.get("description", ""),
+        description=case.row.by_role.get("description", ""),
         zone=case.zone_contact,
         decided_by=_author(case),
         appeal_weeks=case.type.definition.appeal_weeks,
@@ -134,7 +136,7 @@ def _row(row: Case, today: date) -> RepairOrderRow:
         number=row.number or "",
         place=row.place,
         owner=row.applicant.name,
-        kind=row.form.get("order_kind", "other"),
+        kind=row.by_role.get("order_kind", "other"),
         stage=terms.stage(row.status, today),
         due_on=terms.due_on,
         responsible=row.caseworker,

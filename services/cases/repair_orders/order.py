@@ -115,11 +115,11 @@ def view(row: Case) -> RepairOrder:
 def demand(work: Work, row: Case) -> RepairDemand:
     """Return what the order demands, without its text if any part of it is shielded from firms."""
     terms, is_shielded = terms_of(row), documents.list_shielded(work.session, row.id)
-    text = row.decision.text if row.decision else row.form.get("description", "")
+    text = row.decision.text if row.decision else row.by_role.get("description", "")
     return RepairDemand(
         number=row.number or "",
         stage=terms.stage(row.work_status, local_day(work.now)),
-        kind=row.form.get("order_kind", "other"),
+        kind=row.by_role.get("order_kind", "other"),
         property=GuardedCase(work, row).type.properties(row.form)[0],
         text=None if is_shielded else text,
         due_on=terms.due_on,

@@ -48,7 +48,7 @@ class RepairOrders(Plugin):
         return {"repair_notice": shown}
 
     def warnings(self, case: GuardedCase) -> list[AnswerWarning]:
-        number = case.row.form.get(notices.NUMBER_FIELD)
+        number = case.row.by_role.get(notices.NUMBER_FIELD)
         if number and _may_see_orders(case) and _doubt(case):
             return [warning(case.type, notices.NUMBER_FIELD, "order_number_unknown", str(number))]
         return []

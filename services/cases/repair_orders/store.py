@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import Select, false, or_, select, text, tuple_
+from sqlalchemy import Select, false, literal_column, or_, select, text, tuple_
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session
 
 from services.cases.case.plugins import PluginData
 from services.cases.model import Case
+from services.cases.model.case_indexes import field_of
 from services.cases.repair_orders.rules import Fulfils, Terms
 from services.chassis.norway import Property
 
@@ -29,10 +31,13 @@ def find(session: Session, utility: str, number: str) -> Case | None:
     return session.scalar(_ORDERS.where(Case.utility == utility, Case.number == number))
 
 
+_PROPERTIES = literal_column(f"(form -> {field_of('properties')})", JSONB)
+
+
 def list_open_on(session: Session, utility: str, properties: Sequence[Property]) -> Sequence[Case]:
     """Return the open orders that concern any of the plots."""
     plots = ([each.model_dump(include={"kommunenr", "gnr", "bnr"})] for each in properties)
-    there = or_(false(), *(Case.form["properties"].contains(each) for each in plots))
+    there = or_(false(), *(_PROPERTIES.contains(each) for each in plots))
     return session.scalars(_OPEN.where(Case.utility == utility, there)).all()
 
 

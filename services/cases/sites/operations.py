@@ -18,13 +18,11 @@ from services.cases.contract.types.sites import (
 from services.cases.domain.order_moves import ABANDONED
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, WorkOrder
-from services.cases.model.case_indexes import FITTER_FIELD
 from services.cases.sites import rules, store
 from services.cases.store import case_types
 from services.chassis.clock import OSLO
 from services.chassis.db.work import Work, autocommit
 
-MOBILE_FIELD = "responsible_mobile"
 """The field of `blocks/responsible.yaml` with the number of the person in charge."""
 
 
@@ -48,7 +46,7 @@ def _work_sites(work: Work, at: Corner) -> Iterator[WorkSite]:
         trench = _trench(work, case, today) if case in active else None
         shut_offs = _shut_offs(own, today)
         if (trench or shut_offs) and (site := _site(work, case, at)):
-            in_charge = f"{case.form.get(FITTER_FIELD, '')}, {case.form.get(MOBILE_FIELD, '')}"
+            in_charge = f"{case.fitter}, {case.by_role.get('responsible_mobile', '')}"
             others = [order for order in own if order.status not in ABANDONED]
             texts = [order.details.on_site for order in today]
             texts += [in_charge, *(order.details.on_site for order in others)]
@@ -75,7 +73,8 @@ def _trench(work: Work, case: Case, today: list[WorkOrder]) -> TrenchState | Non
     if case.completed_on is not None:
         return None
     day = work.now.astimezone(OSLO).date()
-    is_due = case.status in APPROVED and rules.is_planned_for(day, case.form)
+    is_ahead = case.status in APPROVED and case.meaning != "work_done"
+    is_due = is_ahead and rules.is_planned_for(day, case.by_role)
     if not (case.started_at or today or is_due):
         return None
     if not rules.needs_trench(

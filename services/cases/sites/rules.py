@@ -9,8 +9,8 @@ from typing import Any
 
 from phonenumbers import PhoneNumberFormat, PhoneNumberMatcher, format_number
 
+from services.cases.catalogue.approval import approval_of, work_for
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.map import Corner
 from services.cases.contract.types.sites import SiteContact
 from services.cases.domain.paths import Nearest, nearest_point
@@ -45,11 +45,11 @@ def nearest(at: Corner, paths: Iterable[Sequence[Corner]]) -> Nearest | None:
 
 def needs_trench(case_type: CaseType, form: Mapping[str, Any]) -> bool:
     """Return whether the case's documentation implies digging, which a meter change does not."""
-    terms, answers = case_type.definition.work, case_type.visible(dict(form))
-    parts = terms.documentation if terms else []
-    return any(
-        part.code in TRENCH_ITEMS and condition_holds(part.shown_when, answers) for part in parts
-    )
+    answers, work = dict(form), case_type.definition.work
+    approval = approval_of(case_type, answers, work)
+    if not (work and approval and approval.has_work):
+        return False
+    return any(x.code in TRENCH_ITEMS for x in work_for(case_type, answers, work).documentation)
 
 
 def is_planned_for(day: date, form: Mapping[str, Any]) -> bool:

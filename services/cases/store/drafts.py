@@ -8,13 +8,15 @@ from typing import Any
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
+from services.cases.domain.roles import Roles
 from services.cases.model import Case, DraftChange
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 
 BATCH_SIZE = 100
 _LAST_FORMS = """
-SELECT form FROM "case" WHERE coalesce(withheld -> 'answers' = '{}', true) AND id = ANY(ARRAY(
+SELECT form, role_fields FROM "case"
+WHERE coalesce(withheld -> 'answers' = '{}', true) AND id = ANY(ARRAY(
     SELECT DISTINCT ON (type COLLATE "C") id FROM (
         SELECT id, type, contact_id, submitted_at FROM "case"
         WHERE utility = %(utility)s AND firm_id = %(firm_id)s
@@ -69,10 +71,11 @@ def delete_ended(session: Session) -> int:
 
 
 def list_last_forms(work: Work) -> list[dict[str, Any]]:
-    """Return the actor's latest submitted form of each case type, newest first.
+    """Return the actor's latest submitted form of each case type, by role, newest first.
 
     Only the firm's 200 most recently changed cases are searched.
     """
     actor = work.actor
     requested = {"utility": actor.utility, "firm_id": actor.firm_id, "person_id": actor.user_id}
-    return [form for (form,) in run_planned(work.session, _LAST_FORMS, requested)]
+    found = run_planned(work.session, _LAST_FORMS, requested)
+    return [Roles(renamed or {}).read(form) for form, renamed in found]

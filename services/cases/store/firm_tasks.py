@@ -12,6 +12,7 @@ from typing import Any, get_args
 from sqlalchemy import ColumnElement, Text, and_, case, func, null, or_, select
 from sqlalchemy.dialects.postgresql import ARRAY, array
 
+from services.cases.contract.types.approvals import WITHOUT_WORK
 from services.cases.contract.types.enums import FirmTask
 from services.cases.domain.transitions.base import TO_BE_BUILT
 from services.cases.model import Case, CaseTypeVersion
@@ -43,5 +44,9 @@ def _conditions() -> dict[FirmTask, ColumnElement[bool]]:
         "deficiency": and_(firms_turn, Case.status == "information_requested"),
         "correction": and_(firms_turn, Case.status.in_([*TO_BE_BUILT, "documentation_returned"])),
         "documentation": and_(firms_turn, Case.status == "completion_reported"),
-        "work": and_(Case.status.in_(TO_BE_BUILT), Case.type.in_(types_with_work)),
+        "work": and_(
+            Case.status.in_(TO_BE_BUILT),
+            Case.type.in_(types_with_work),
+            func.coalesce(Case.meaning, "").not_in(WITHOUT_WORK),
+        ),
     }

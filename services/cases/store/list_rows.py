@@ -10,13 +10,15 @@ from typing import Any, NamedTuple
 from sqlalchemy import Text, and_, any_, bindparam, case, func, null, select, type_coerce
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
+from services.cases.contract.types.approvals import Meaning
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.drafts import Edited
 from services.cases.contract.types.enums import CaseClass, FirmTask, Stage, Status, Texts, WaitingOn
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import ApplicantView, ClientView, FirmRef, PersonRef
 from services.cases.model import Case, CaseSeen, Zone, shown_names
-from services.cases.model.case_indexes import FITTER_FIELD, OWN_REFERENCE_FIELD
+from services.cases.model.case import answer
+from services.cases.model.case_indexes import FITTER, OWN_REFERENCE
 from services.cases.store import access, dialogue, firm_tasks, objections
 from services.chassis.db.planned import run_planned, sql_of
 from services.chassis.db.work import Work
@@ -32,6 +34,7 @@ class ListedCase(NamedTuple):
     title: str
     status: Status
     stage: Stage | None
+    meaning: Meaning | None
     case_class: CaseClass
     waiting_on: WaitingOn
     firm_id: str
@@ -141,7 +144,7 @@ def read(work: Work, case_ids: Sequence[str]) -> list[ListedCase]:
 @cache
 def _statement(side: access.Side) -> str:
     by_firm = side == "firm"
-    reference = func.coalesce(Case.form[OWN_REFERENCE_FIELD].astext, "")
+    reference = func.coalesce(answer(OWN_REFERENCE), "")
     hides_client = type_coerce(Case.withheld, JSONB)["client"].as_boolean()
     client = case((hides_client, ""), else_=Case.client_text)
     derived = {
@@ -152,7 +155,7 @@ def _statement(side: access.Side) -> str:
         "deemed_at": null() if by_firm else Case.deemed_at,
         "own_reference": case((Case.parties.has_key(access.FIRM_ID), ""), else_=reference),
         "client_text": client if by_firm else Case.client_text,
-        "fitter": func.coalesce(Case.form[FITTER_FIELD].astext, ""),
+        "fitter": func.coalesce(answer(FITTER), ""),
         "zone_name": Zone.name,
         "tasks": firm_tasks.task_list() if by_firm else null(),
         "news_at": Case.firm_news_at if by_firm else Case.utility_news_at,

@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from sqlalchemy import ColumnElement, Select, exists, select
 
 from services.cases.model import Case, CaseHistory
+from services.cases.model.case import answer
 from services.cases.model.case_indexes import PAPER_APPEAL
 from services.cases.store.access import Value, visible_to
 from services.chassis.db.work import Work
 
 REFERENCE = "followed_case"
-"""The field of `blocks/followed_case.yaml`."""
 
 
 def unlinked(utility: Value) -> Select[Case]:
@@ -20,7 +20,7 @@ def unlinked(utility: Value) -> Select[Case]:
     return select(Case).where(
         visible_to("staff", utility, ""),
         PAPER_APPEAL,
-        Case.form.has_key(REFERENCE),
+        answer(REFERENCE).is_not(None),
         ~_has_step("link_appeal", "settle_unlinked_appeal"),
         (Case.waiting_on != "nobody") | _has_step("overturn_decision"),
     )

@@ -33,7 +33,8 @@ from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.queue import MAX_TOTAL
 from services.cases.model import Case, CaseMessage
-from services.cases.model.case_indexes import OWN_REFERENCE_FIELD, PIECES, SEARCH
+from services.cases.model.case import answer
+from services.cases.model.case_indexes import OWN_REFERENCE, PIECES, SEARCH, answer_to
 from services.cases.model.dialogue import MESSAGE_WORDS
 from services.cases.store import filters, list_rows, sorting
 from services.cases.store.access import (
@@ -61,7 +62,7 @@ EXCERPT = 'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""'
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
 _SHARED_ANSWERS = (
     "replace(' ' || answers_text || ' ', "
-    f"' ' || coalesce(form ->> '{OWN_REFERENCE_FIELD}', '') || ' ', ' ')"
+    f"' ' || coalesce({answer_to(OWN_REFERENCE)}, '') || ' ', ' ')"
 )
 SEARCHED_BY_PARTY: tuple[Any, ...] = (
     *(literal_column(sql.replace("answers_text", _SHARED_ANSWERS)) for sql in (SEARCH, PIECES)),
@@ -163,7 +164,7 @@ class _Listing(NamedTuple):
         if side_of(self.work.actor) != "firm":
             return ()
         names = Case.number, Case.title, Case.place, Case.property_text, Case.type_text
-        text = func.concat_ws(" ", *names, Case.firm_name, Case.form[OWN_REFERENCE_FIELD].astext)
+        text = func.concat_ws(" ", *names, Case.firm_name, answer(OWN_REFERENCE))
         words = func.to_tsvector("norwegian", text), func.pieces_of(text), func.plain_text(text)
         is_hidden = HAS_WITHHELD_ANSWERS | has_quotations_hidden_from(self.work.actor)
         return (~is_hidden | matching(self.wanted.q, *words),)

@@ -22,7 +22,7 @@ def _fields() -> dict[str, Any]:
 
 def permit_of(kind: CaseType, form: Values, revised: dict[PermitAspect, str]) -> Permit:
     """Return what the form's visible answers say about the pipes and their route."""
-    fields, shown = _fields(), kind.visible(form)
+    fields, shown = _fields(), kind.answers(form)
     rows = _listed_pipes(shown)
     return Permit(
         pipes=rows or _summarised_pipes(shown),
@@ -30,9 +30,9 @@ def permit_of(kind: CaseType, form: Values, revised: dict[PermitAspect, str]) ->
         route=[
             [RouteVertex(lat=each.lat, lon=each.lon) for each in corners]
             for field, corners in kind.drawings(form)
-            if field.name == fields["route"] and field.type == "line"
+            if field.role == fields["route"]
         ],
-        is_main=fields["main"] in kind.fields,
+        is_main=kind.field(fields["main"]) is not None,
         route_tolerance_m=fields["route_tolerance_m"],
         connection_tolerance_m=fields["connection_tolerance_m"],
         revised=revised,
@@ -42,7 +42,7 @@ def permit_of(kind: CaseType, form: Values, revised: dict[PermitAspect, str]) ->
 def revised_aspects(kind: CaseType, form: Values) -> list[PermitAspect]:
     """Return the aspects of an earlier permit that this form asks to change."""
     revision = _fields()["revision"]
-    chosen = _items(kind.visible(form).get(revision["field"]), str)
+    chosen = _items(kind.answers(form).get(revision["field"]), str)
     return [aspect for choice in chosen for aspect in revision["choices"].get(choice, [])]
 
 
@@ -60,7 +60,7 @@ def _summarised_pipes(shown: Values) -> list[PermittedPipe]:
 
 
 def _items(answer: Any, of_type: type) -> list[Any]:
-    """Return a list answer's items. A utility's own form may use the name for another type."""
+    """Return a list answer's items. A single choice counts as a list of one."""
     listed = answer if isinstance(answer, list) else [answer]
     return [each for each in listed if isinstance(each, of_type)]
 

@@ -1,4 +1,4 @@
-# The answers that a delivered survey is compared with, by field name; fields that a form lacks are skipped. This file
+# The answers that a delivered survey is compared with, by role; fields that a form lacks are skipped. This file
 # is not part of a case type's version, so it applies to every version, and to a utility's own types.
 
 # A repeating group with one row for each pipe, and its columns.

@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Texts
 from services.chassis.i18n import (
     BoundTexts,
@@ -20,6 +19,7 @@ from services.chassis.i18n import (
     show_deadline,
     show_number,
 )
+from services.documents.letters.approval_texts import BEFORE_MEANINGS, before_answer, next_steps
 from services.documents.letters.content import (
     AcceptanceContent,
     AdvanceNoticeContent,
@@ -50,8 +50,9 @@ def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
         day = show_date(last_day(content.expected_by), texts.language)
         body.append(paragraph(texts("receipt.expected", day=day)))
     zone = content.contact and content.contact.name
+    meanwhile = " ".join(before_answer(content.approval or BEFORE_MEANINGS, texts))
     body += [
-        *([] if content.is_appeal else [note(texts("receipt.not_permission"))]),
+        *([note(meanwhile)] if meanwhile and not content.is_appeal else []),
         heading(texts("receipt.next_heading")),
         paragraph(texts("receipt.next_zone", zone=zone) if zone else texts("receipt.next")),
     ]
@@ -167,29 +168,11 @@ def answer_section(
 
 
 def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
-    permit, language = content.permit, texts.language
-    if permit and permit.start_by:
-        yield texts("decision.start_by", day=show_date(last_day(permit.start_by), language))
-    if permit and (demanded := list(_documentation(permit, texts))):
-        yield "\n".join([texts("decision.documentation"), *(f"– {each}" for each in demanded)])
-    for label, due_at, months in permit.duties if permit else ():
-        duty, day = label.get(language) or label["nb"], show_date(last_day(due_at), language)
-        if months:
-            yield texts("decision.recurring_duty", duty=duty, day=day, months=months)
-        else:
-            yield texts("decision.duty", duty=duty, day=day)
+    if content.permit:
+        yield from next_steps(content.permit, texts)
     if content.fee:
-        yield texts("decision.fee", amount=show_number(content.fee.total_ore / 100, language, 2))
-
-
-def _documentation(permit: PermitSummary, texts: BoundTexts) -> Iterator[str]:
-    yield from (label[texts.language] for label in permit.documentation)
-    if count := permit.conditions_to_document:
-        numbers = f"1–{count}" if count > 1 else "1"
-        yield texts("decision.document_conditions", numbers=numbers)
-    if permit.optional_documentation:
-        labels = ", ".join(label[texts.language] for label in permit.optional_documentation)
-        yield texts("decision.document_optional", items=labels)
+        amount = show_number(content.fee.total_ore / 100, texts.language, 2)
+        yield texts("decision.fee", amount=amount)
 
 
 def advance_notice(content: AdvanceNoticeContent, texts: BoundTexts) -> list[Block]:
@@ -261,9 +244,15 @@ def acceptance(content: AcceptanceContent, texts: BoundTexts) -> list[Block]:
         ]
     if remark := paragraphs(content.remark):
         body += [heading(texts("acceptance.remark_heading")), *remark]
+    permit = content.permit
+    body += answer_section(
+        texts("acceptance.work_heading"), permit.answers if permit else [], texts
+    )
     body.append(heading(texts("acceptance.next_heading")))
     if content.completed_on is None:
-        return [*body, paragraph(texts("acceptance.next"))]
+        has_start = ((permit and permit.approval) or BEFORE_MEANINGS).has_start
+        lead = texts("acceptance.next" if has_start else "acceptance.after_work")
+        return [*body, *map(paragraph, [lead, *(next_steps(permit, texts) if permit else ())])]
     body.append(
         paragraph(texts("acceptance.done", day=show_date(content.completed_on, texts.language)))
     )
@@ -280,6 +269,7 @@ def statement(content: StatementContent, texts: BoundTexts) -> list[Block]:
     """
     body = [
         paragraph(texts("statement.intro")),
+        *answer_section(texts("statement.work_heading"), content.answers, texts),
         heading(texts("statement.text_heading")),
         *paragraphs(content.text),
     ]

@@ -62,6 +62,7 @@ def receipt_of(event: CaseReceived, contact: Contact, written_at: datetime) -> R
         **_common_facts(event, written_at, contact),
         received_at=event.received_at,
         is_appeal=event.is_appeal,
+        approval=event.approval,
         expected_by=event.expected_by,
         summary=event.summary,
         translations=event.translations,
@@ -167,6 +168,7 @@ def _acceptance(event: NoticeAccepted, published_at: datetime, contact: Contact)
     return AcceptanceContent(
         **facts,
         signed_by=event.accepted_by.name if event.accepted_by else "",
+        permit=event.permit,
         remark=event.reason,
         rule=event.rule,
         completed_on=event.completed_on,
@@ -180,6 +182,7 @@ def _statement(event: StatementGiven, _published_at: datetime, contact: Contact)
     return StatementContent(
         **_common_facts(event, event.given_at, contact),
         signed_by=event.given_by.name,
+        answers=event.answers,
         conditions=event.conditions,
         text=event.text,
         client=event.client,

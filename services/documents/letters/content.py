@@ -8,6 +8,7 @@ from typing import ClassVar
 from pydantic import BaseModel, ConfigDict
 
 from services.cases.contract.events.completion import CompletionSummary, DutyDue
+from services.cases.contract.types.approvals import Approval
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Outcome, Severity, Texts
@@ -69,6 +70,7 @@ class ReceiptContent(LetterContent):
     received_at: datetime | None = None
     """None, in jobs from earlier releases, means the letter's date."""
     is_appeal: bool = False
+    approval: Approval | None = None
     expected_by: datetime | None
     summary: list[tuple[Texts, str]]
     translations: dict[int, Texts] = {}
@@ -171,6 +173,7 @@ class AcceptanceContent(LetterContent):
     kind = "acceptance"
     document_kind = "SVAR_PA_MELDING"
 
+    permit: PermitSummary | None = None
     remark: str
     rule: RuleRef | None
     """The rule by which the notice was accepted automatically."""
@@ -190,6 +193,7 @@ class StatementContent(LetterContent):
     kind = "statement"
     document_kind = "UTTALELSE"
 
+    answers: list[tuple[Texts, Texts]] = []
     conditions: list[str]
     text: str
 

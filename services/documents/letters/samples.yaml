@@ -21,6 +21,9 @@ shared:
 receipt:
   - {summary: [[{nb: Adresse, nn: Adresse, en: Address}, Storgata 14]]}
   - {summary: [], contact: {code: sentrum, name: Sone Sentrum, email: "", phone: ""}}
+  - {summary: [], approval: {meaning: permit_for_period, waits: true}}
+  - {summary: [], approval: {meaning: permit_to_build}}
+  - {summary: [], approval: {meaning: work_done}}
 deficiency:
   - &letter {letter: 1, severity: minor, items: [&item {number: 1, code: other, text: *written}]}
   - {<<: *letter, severity: major, items: [*item, {<<: *item, number: 2}], added_items: [2]}
@@ -44,15 +47,20 @@ decision:
   - {outcome: approved_with_conditions, conditions: [*written], client: {kind: person, name: Kari Kunde},
      permit: {answers: [], documentation: [], conditions_to_document: 1, start_by: null}}
   - {outcome: refused, appeal_body: {nb: Klagenemnda, nn: Klagenemnda, en: The appeals board}}
+  - {outcome: approved, permit: &permit {answers: *answers, documentation: [], start_by: null, approval: {meaning: statement}}}
+  - {outcome: approved, permit: {<<: *permit, approval: {meaning: registration}}}
+  - {outcome: approved, permit: {<<: *permit, approval: {meaning: permit_for_period, valid_until: 2026-09-30}}}
+  - {outcome: approved, permit: &done {<<: *permit, conditions_to_document: 1, approval: {meaning: work_done, has_work: true}}}
   - {outcome: dismissed}
   - {outcome: approved, corrected: *written, decided_at: *earlier, appeal_anew: false}
 appeal:
   - {body: null, letter: *written, view: *written, decided_at: *earlier}
 acceptance:
   - {rule: null}
+  - {rule: null, permit: {<<: *done, conditions_to_document: 0}}
   - {rule: {rule_id: sample, version: 2, name: Bytte av vannmåler}, completed_on: 2026-03-11}
 statement:
-  - {conditions: [*written]}
+  - {conditions: [*written], answers: *answers}
 closing:
   - {}
 advance_notice:

@@ -42,11 +42,21 @@ def acceptance_rule(event: completion.NoticeAccepted, _language: Language) -> Wo
     return {"rule": rule.name, "version": str(rule.version)} if rule else {}
 
 
+def remark(event: completion.NoticeAccepted, language: Language) -> Words:
+    """Return the caseworker's remark, or the rule that accepted the notice."""
+    if event.rule:
+        return {"reason": word("accepted_by_rule", language, **acceptance_rule(event, language))}
+    return {"reason": event.reason}
+
+
+def _has_start(event: completion.NoticeAccepted) -> bool:
+    """Return whether the work is still to come. Events of earlier releases have no `permit`."""
+    approval = event.permit.approval if event.permit else None
+    return event.completed_on is None and (approval is None or approval.has_start)
+
+
 def closed_notice(event: completion.NoticeAccepted, language: Language) -> Words:
     """Return the remark or the acceptance rule, and the obligations that remain, one per line."""
-    remark = event.reason
-    if event.rule:
-        remark = word("accepted_by_rule", language, **acceptance_rule(event, language))
     remaining = [
         word(
             "duty_remains",
@@ -57,7 +67,7 @@ def closed_notice(event: completion.NoticeAccepted, language: Language) -> Words
         for each in event.duties
     ]
     letter = case_values.completion_letter(event.case_id, language)
-    return {"reason": remark, "duties": "\n".join(remaining), **letter}
+    return {**remark(event, language), "duties": "\n".join(remaining), **letter}
 
 
 COMPLETION_NOTIFICATIONS = (
@@ -66,14 +76,21 @@ COMPLETION_NOTIFICATIONS = (
         "notice_accepted",
         firm,
         case_values.reason,
-        when=lambda event: event.rule is None and event.completed_on is None,
+        when=lambda event: event.rule is None and _has_start(event),
     ),
     Notification(
         completion.NoticeAccepted,
         "notice_accepted_automatically",
         firm,
         acceptance_rule,
-        when=lambda event: event.rule is not None and event.completed_on is None,
+        when=lambda event: event.rule is not None and _has_start(event),
+    ),
+    Notification(
+        completion.NoticeAccepted,
+        "notice_accepted_after_work",
+        firm,
+        remark,
+        when=lambda event: event.completed_on is None and not _has_start(event),
     ),
     Notification(
         completion.NoticeAccepted,

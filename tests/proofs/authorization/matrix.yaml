@@ -2174,3 +2174,10 @@
   routes:
     POST /api/v1/operator/repair-orders/{case_id}/order: {body: {text: Tett, legal_basis: Vilkår, repair_by: "$FUTURE_YEAR-01-15"}}
     POST /saker/{case_id}/palegg: {form: {text: Tett, legal_basis: Vilkår, repair_by: "$FUTURE_YEAR-01-15"}}
+
+- rule: Those who handle cases, and the administrator, review the cases on older forms
+  of: operator
+  in: [caseworker, approver, administrator, neighbour]
+  else: 403
+  routes:
+    GET /saker-etter-oppgradering:

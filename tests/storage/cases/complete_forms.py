@@ -72,12 +72,12 @@ FORH: dict[str, Any] = {
 }
 
 
-def _made(kind: CaseType) -> dict[str, Any]:
+def made(kind: CaseType, **given: Any) -> dict[str, Any]:
     """Generate a complete form from the type's fields, with file names as attachments."""
-    values = complete(kind)
+    values = complete(kind, given=given)
     files = {field.name: [f"{field.name}.pdf"] for field in kind.attachments(values).values()}
     return {**values, **files}
 
 
-COMPLETE = {kind.definition.code: _made(kind) for kind in map(CaseType, read_types())}
+COMPLETE = {kind.definition.code: made(kind) for kind in map(CaseType, read_types())}
 COMPLETE |= {"RORM": RORM, "PASL-FETT": PASL_FETT, "FORH": FORH}

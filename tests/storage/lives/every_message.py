@@ -61,6 +61,12 @@ from tests.storage.notify.public_notices.residents import asking
 from tests.storage.notify.seminars.builders import plan
 from tests.support import seeded
 
+AFTER_THE_WORK = {
+    "approval": {"meaning": "work_done"},
+    "answers": [],
+    "documentation": [],
+    "start_by": None,
+}
 OUTSIDER, OUTSIDERS_MOBILE = "nora@muffe.example", "+4799900001"
 """The addresses that sample events carry."""
 OUTAGE = {"phase": "off", "end_confirmed": False, "radius_metres": 50}
@@ -289,6 +295,7 @@ class Office:
             "caseworker_chosen": {"former": None},
             "repaired_water_off": {"water_off_after": "A-222222"},
             "decision_proposed": {"proposed_by": {"person_id": "other", "name": "Annen"}},
+            "notice_accepted_after_work": {"completed_on": None, "permit": AFTER_THE_WORK},
             "case_attached": {"former": NO_FIRM.model_dump()},
         }.get(rule.message, {})
         base, chance = self._facts(rule.event, **own), seeded.generator()

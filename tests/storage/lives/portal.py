@@ -24,6 +24,7 @@ from sqlalchemy.orm import sessionmaker
 from gateway.app import build_app, build_gateway
 from gateway.platform.rpc.services import Services
 from gateway.settings import GatewaySettings, gateway_settings
+from services.cases.store.case_types import clear_newest_cache
 from services.chassis.clock import OSLO
 from services.chassis.db import transaction
 from services.chassis.messages import Actor, Envelope
@@ -169,6 +170,7 @@ class Portal:
         shutil.copytree(f"{self._objects}.prepared", self._objects)
         for service in SERVICES:
             self.sql(service, f"SET LOCAL session_replication_role = replica; {RESTORE}")
+        clear_newest_cache()
         self._start()
         self.set_clock(START + timedelta(minutes=2))
 

@@ -126,7 +126,7 @@ def test_an_overdue_case_promises_no_day_that_has_passed(life):
     life.town.portal.sql("cases", """UPDATE "case" SET expected_by = '2027-01-01'""")
 
     page = life.town.shown(f"/saker/{life.town.case_id}", "a")
-    assert ("Vi er forsinket" in page, "får svar senest" in page) == (True, False)
+    assert ("Vi er forsinket" in page, "regner med å svare" in page) == (True, False)
 
 
 def test_a_corrected_meter_number_gives_a_new_completion_letter(life):

@@ -64,6 +64,7 @@ AUDIENCES = {
         information_requested inspection_failed inspection_passed inspection_taken_back
         interim_answer items_waived lapse_warning letter_extended letter_overdue letter_reminder
         messages_for_firm notice_accepted notice_accepted_automatically notice_closed
+        notice_accepted_after_work
         order_called_off order_done order_moved order_planned order_postponed order_rejected
         order_reopened order_to_tell_anew order_wasted owner_objected part_returned party_answered
         seminar_answer seminar_called_off seminar_moved seminar_moved_up seminar_reminder

@@ -12,6 +12,7 @@ from deploy.local.demo.world import read_world, system_steps
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session.csrf import csrf_token
 from gateway.settings import gateway_settings
+from services.cases.catalogue.corrections import included_types
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
 from services.cases.contract.operations.fees import AddPrice
 from services.cases.contract.operations.handling import AssignCase
@@ -245,12 +246,13 @@ class Town:
 
     def submit(self, code, **answers):
         """Submit another complete case as the first firm, and return it."""
-        draft = self.call("a", CreateCase(type=code))
+        trades = {"professions": frozenset(included_types()[code].definition.professions)}
+        draft = self.call("a", CreateCase(type=code), **trades)
         values = COMPLETE[code] | answers
         file = self.upload("vedlegg.pdf", case_id=draft.case_id)
         values |= {name: [file] for name, value in values.items() if re.search(FILE, str(value))}
         self.call("a", SaveForm(case_id=draft.case_id, version=draft.version, values=values))
-        case = self.call("a", SubmitCase(case_id=draft.case_id))
+        case = self.call("a", SubmitCase(case_id=draft.case_id), **trades)
         self.settle()
         return case
 

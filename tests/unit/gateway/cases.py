@@ -50,6 +50,10 @@ def show_case(
             "deficiencies": [],
             "actions": [],
             "sequence": 1,
+            "approval": {
+                "meaning": "permit_to_build",
+                "has_work": bool(changes.get("order_kinds")),
+            },
             **changes,
         }
     )

@@ -8,7 +8,9 @@ from typing import Literal
 
 from gateway.features.case_types.editor.content import Part, fields_of, put
 
-Effect = Literal["always_shown", "less_conditional", "not_required", "rule", "quick", "work"]
+Effect = Literal[
+    "always_shown", "less_conditional", "not_required", "rule", "quick", "approval", "work"
+]
 
 
 @dataclass(frozen=True)
@@ -38,7 +40,7 @@ class Removed:
     def narrow(self, condition: dict[str, list[str]]) -> bool:
         """Delete impossible answers from a condition; return whether a whole entry was deleted."""
         before = len(condition)
-        for name in [name for name in condition if name in self.names]:
+        for name in [name for name in condition if name in self.names or self.covers(name)]:
             left = [value for value in condition[name] if not self.answers(name, value)]
             put(condition, name, left)
         return len(condition) < before
@@ -53,6 +55,8 @@ def release(content: Part, removed: Removed) -> list[Consequence]:
     found = [*_questions(content, removed), *_rules(content, removed)]
     if "quick" in content:
         found.extend(_quick_form(content, removed))
+    if _approval(content, removed):
+        found.append(Consequence("approval", {}))
     if "work" in content:
         found.extend(_work_items(content["work"], removed))
         if _work_terms(content["work"], removed):
@@ -102,10 +106,26 @@ def _quick_form(content: Part, removed: Removed) -> Iterator[Consequence]:
         yield Consequence("quick", quick["title"])
 
 
+def _approval(content: Part, removed: Removed) -> bool:
+    """Delete the meanings that can no longer apply, and return whether there were any."""
+    if stated := content.get("decision", {}).get("states"):
+        stated[:] = [name for name in stated if not removed.covers(name)]
+    entries = content.get("approval", [])
+    lost = [
+        each
+        for each in entries
+        if removed.narrow(each.get("when", {})) or any(map(removed.covers, each.get("passed", [])))
+    ]
+    entries[:] = [each for each in entries if not any(each is other for other in lost)]
+    return bool(lost)
+
+
 def _work_items(work: Part, removed: Removed) -> Iterator[Consequence]:
     for key in ("documentation", "duties"):
         for item in list(work.get(key, [])):
             counted_from = item.get("counted_from", "")
+            if removed.narrow(item.get("unless", {})):
+                del item["unless"]
             if removed.narrow(item.get("shown_when", {})) or removed.covers(counted_from):
                 work[key].remove(item)
                 yield Consequence("work", item["label"])
@@ -113,11 +133,14 @@ def _work_items(work: Part, removed: Removed) -> Iterator[Consequence]:
 
 def _work_terms(work: Part, removed: Removed) -> bool:
     """Delete the terms for orders, urgent work and finished work; return whether there were any."""
-    orders, reports = work.get("orders_first", {}), work.get("reported_done", [])
+    reports = work.get("reported_done", [])
     items = {item["code"] for item in work.get("documentation", [])}
-    lost_orders = [kind for kind, condition in orders.items() if removed.narrow(condition)]
-    for kind in lost_orders:
-        del orders[kind]
+    lost_orders = [
+        orders.pop(kind)
+        for orders in (work.get("orders_first", {}), work.get("orders_unless", {}))
+        for kind in list(orders)
+        if removed.narrow(orders[kind])
+    ]
     lost_reports = [report for report in reports if _is_void(report, removed, items)]
     for report in lost_reports:
         reports.remove(report)

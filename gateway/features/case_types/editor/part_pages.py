@@ -32,10 +32,13 @@ from gateway.features.case_types.editor.question import (
     new_question,
 )
 from gateway.features.case_types.editor.review import address
+from gateway.platform.session import Caller
 from gateway.ui.forms import on_refusal, refused_form
 from gateway.ui.page import redirect
 from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.type_drafts import GetSharedParts, GetTypeDraft
+from services.cases.contract.types.catalogue import CaseTypeSummary
 from services.chassis.messages import Overtaken
 
 router = operator_pages()
@@ -94,11 +97,13 @@ async def show_question(request: Request, caller: Administrator, code: str) -> R
     parts, field = await caller.call(GetSharedParts()), question.field
     origin = None if question.table else blocks.origin_of(field, parts)
     removing = query.get("fjern", "")
+    others = await _other_types(caller, code) if field["type"] == "choice" else []
     return await editor_page(
         request,
         caller,
         draft,
         "operator/type_editor/question.html",
+        other_types=others,
         question=question,
         kind=field["type"] if field["name"] else query.get("type", field["type"]),
         place=_place(question),
@@ -206,3 +211,8 @@ async def add_block(request: Request, caller: Administrator, code: str, steg: st
     check_order(content, controls, control)
     controls.ensure_valid()
     return await editing.save(fokus=f"field.{added[0]['name']}")
+
+
+async def _other_types(caller: Caller, code: str) -> list[CaseTypeSummary]:
+    found = await caller.call(ListCaseTypes(utility=caller.utility, not_offered=True))
+    return [each for each in found.items if each.code != code]

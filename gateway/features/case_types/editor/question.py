@@ -22,6 +22,7 @@ from gateway.features.case_types.editor.content import (
 from gateway.features.case_types.editor.controls import Controls
 from gateway.features.case_types.editor.dependents import Removed, release
 from services.cases.contract.types.enums import FieldType, Referable
+from services.cases.contract.types.roles import PLAIN_ROLES, ROLES
 from services.cases.contract.types.type_drafts import SharedParts
 
 COLUMN_TYPES = ("text", "number", "date", "yes_no", "choice", "orgnr", "email", "mobile")
@@ -33,7 +34,7 @@ MAX_ITEMS = 100
 LONGEST_UNIT = 20
 TYPE_KEYS = (
     "choices", "columns", "unit", "whole", "minimum", "maximum", "max_length", "kind", "accept",
-    "fewest", "most", "refers_to", "touches",
+    "fewest", "most", "refers_to", "touches", "role",
 )  # fmt: skip
 """Keys that belong to particular field types."""
 
@@ -60,6 +61,13 @@ class Question:
             return COLUMN_TYPES
         other = find(fields_of(self.content), "type", "properties") not in (None, self.field)
         return tuple(kind for kind in get_args(FieldType) if not (other and kind == "properties"))
+
+    @property
+    def roles(self) -> list[str]:
+        """The roles that it can be given. A field that is named after a role already has one."""
+        if self.table or self.field["name"] in ROLES:
+            return []
+        return list(dict.fromkeys([*PLAIN_ROLES, *filter(None, [self.field.get("role")])]))
 
     @property
     def deciders(self) -> list[Part]:
@@ -132,6 +140,13 @@ def apply(question: Question, controls: Controls, parts: SharedParts, taken: lis
     if kind == "yes_no" and "q.touches" in controls.form.data:
         offered = ["", before.get("touches", ""), *parts.map_areas]
         put(field, "touches", controls.one_of("q.touches", offered))
+    if question.roles and "q.role" in controls.form.data:
+        put(field, "role", controls.one_of("q.role", ["", *question.roles]))
+        if kind not in ROLES.get(field.get("role", ""), [kind]):
+            controls.refuse("q.role", "fault_role_misplaced")
+    for choice in field.get("choices", []):
+        if (control := f"q.leads.{choice['value']}") in controls.form.data:
+            put(choice, "leads_to", controls.line(control) if kind == "choice" else "")
     put(field, "help", controls.texts("q.help", required=False, long=True))
     _conditions(question, controls)
     controls.ensure_valid()

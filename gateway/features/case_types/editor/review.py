@@ -8,13 +8,14 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
 
-from gateway.features.case_types.editor.content import Part, fields_of, find
+from gateway.features.case_types.editor.content import DECIDING_TYPES, Part, fields_of, find
 from gateway.features.case_types.editor.controls import number_text
 from gateway.platform.problem import field_message
 from gateway.platform.texts import texts
 from services.cases.contract.meanings import affected
 from services.cases.contract.types.case_rules import CaseRuleView
 from services.cases.contract.types.publishing import Fault, TypeChange
+from services.cases.contract.types.roles import PLAIN_ROLES
 from services.cases.contract.types.type_drafts import TypeDraft
 from services.chassis.i18n import Language
 from services.chassis.messages import FieldError
@@ -23,7 +24,7 @@ TRANSLATIONS = ("nn", "en")
 CATALOGUE_TEXTS = ("title", "summary", "for_whom", "how_long", "preconditions")
 NUMBER_LIMITS = ("minimum", "maximum", "max_length", "fewest", "most")
 _SECTION = re.compile(
-    r"(?:work\.)?(rules|quick|documentation|duties|reported_done|work)\b(?:\.(\d+))?"
+    r"(?:work\.)?(rules|quick|approval|decision|documentation|duties|reported_done|work)\b(?:\.(\d+))?"
 )
 """The start of a fault's place in one of the `sections`, and the entry's position."""
 
@@ -205,6 +206,8 @@ class Review:
         facts = [self.text(f"type_editor.type.{field['type']}")]
         if field.get("touches"):
             facts.append(f"{self.text('type_editor.from_map')}: {field['touches']}")
+        if field.get("role") in PLAIN_ROLES:
+            facts.append(self.text(f"type_editor.role.{field['role']}"))
         if field.get("required"):
             facts.append(self.text("change.now_required"))
         for key, text in (
@@ -217,10 +220,31 @@ class Review:
     def conditions(self, condition: Part, text: str, content: Part | None = None) -> Iterator[str]:
         """Describe each entry of a condition with the text of the given key."""
         for name, values in condition.items():
-            if decider := find(fields_of(content or self.draft.content), "name", name):
+            if decider := find(self.testable(content or self.draft.content), "name", name):
                 labels, word = dict(self.options(decider)), self.text("catalogue.or")
                 answers = f" {word} ".join(labels.get(value, value) for value in values)
                 yield self.text(text, question=self.say(decider["label"]), answers=answers)
+
+    def testable(self, content: Part) -> list[Part]:
+        """Return what an approval's condition can name, each like a question with choices."""
+        found = []
+        for field in fields_of(content):
+            name, label = field["name"], self.say(field["label"])
+            if field["type"] in DECIDING_TYPES:
+                found.append(field)
+            elif field["type"] != "properties":
+                words = self.text("type_sections.is_answered", name=label)
+                found.append({"name": name, "label": {"nb": words}})
+            found += [
+                x
+                | {
+                    "name": f"{name}.{x['name']}",
+                    "label": {"nb": f"{label}: {self.say(x['label'])}"},
+                }
+                for x in field.get("columns", [])
+                if x["type"] == "choice"
+            ]
+        return found
 
     def options(self, decider: Part) -> list[tuple[str, str]]:
         """Return the possible answers to a question on which others can depend."""
@@ -234,6 +258,8 @@ class Review:
         if key == "deadline":
             [(unit, number)] = value.items()
             return f"{number} {self._term(unit).lower()}"
+        if key == "approval" and value:
+            return self.text(f"type_sections.meaning.{value['means']}")
         if isinstance(value, dict):
             return self.say(value.get("says", value))
         prefix = {"topic": "catalogue.topic.", "class": "type_editor.class."}.get(key)

@@ -11,12 +11,21 @@ from gateway.features.case_types.editor.content import DECIDING_TYPES, Part, fie
 from gateway.features.case_types.editor.controls import Controls
 from gateway.features.case_types.editor.review import Review
 from gateway.features.case_types.editor.settings import Setting, Widget
-from services.cases.contract.types.catalogue import RULE_FIELD_TYPES, TODAY, WIZARD_ONLY
+from services.cases.contract.types.approvals import Meaning
+from services.cases.contract.types.catalogue import (
+    RULE_FIELD_TYPES,
+    RULE_PARAMETERS,
+    RULES_OF_ONE_FIELD,
+    TODAY,
+    WIZARD_ONLY,
+)
 from services.cases.contract.types.enums import FieldType, RuleKind
 from services.cases.contract.types.type_drafts import SharedParts
 
-SectionName = Literal["rules", "quick", "work", "documentation", "duties", "reported_done"]
-SINGLE = ("quick", "work")
+SectionName = Literal[
+    "rules", "quick", "approval", "decision", "work", "documentation", "duties", "reported_done"
+]
+SINGLE = ("quick", "decision", "work")
 """The sections with at most one entry. The others are lists."""
 WORK_LISTS = ("documentation", "duties", "reported_done")
 PRESET_WIDGETS: dict[str, Widget] = {
@@ -50,7 +59,9 @@ class Section:
     @property
     def deciders(self) -> list[Part]:
         """The questions on which an entry can depend."""
-        return [field for field in fields_of(self.content) if field["type"] in DECIDING_TYPES]
+        if self.name in ("rules", "reported_done"):
+            return [field for field in fields_of(self.content) if field["type"] in DECIDING_TYPES]
+        return self.review.testable(self.content)
 
     @property
     def templates(self) -> dict[str, Part]:
@@ -72,6 +83,8 @@ class Section:
             return self.review.say(words)
         if self.name == "rules":
             return self.review.text(f"type_sections.rule.{entry['kind']}")
+        if "means" in entry:
+            return self.review.text(f"type_sections.meaning.{entry['means']}")
         if "date" in entry:
             return self._questions().get(entry["date"], "")
         return self.review.text(f"type_sections.entry.{self.name}")
@@ -81,6 +94,8 @@ class Section:
         declare = {
             "rules": self._rule,
             "quick": self._quick,
+            "approval": self._approval,
+            "decision": self._decision,
             "work": self._work,
             "documentation": self._documentation,
             "duties": self._duty,
@@ -109,6 +124,8 @@ class Section:
         elif not any(each is entry for each in self.entries):
             owner = self.content.setdefault("work", {}) if self.name in WORK_LISTS else self.content
             owner.setdefault(self.name, []).append(entry)
+        if self.name == "approval":  # the first entry that applies is used
+            self.entries.sort(key=lambda each: not (each.get("when") or each.get("passed")))
 
     def remove(self, entry: Part) -> None:
         """Delete a stored entry."""
@@ -124,23 +141,20 @@ class Section:
         kind = rule["kind"]
         types = RULE_FIELD_TYPES.get(kind, ANY_TYPE)
         questions = self._questions(types)
-        columns = {
-            f"{field['name']}.{each['name']}": f"{self._label(field)}: {self._label(each)}"
-            for field in fields_of(self.content)
-            for each in field.get("columns", [])
-            if each["type"] in types
-        }
         yield self._setting(
             "fields",
             "ordered",
-            options=questions | columns,
-            limits=(1 if kind in ("past", "sum") else 2, 2 if kind == "within" else 100),
+            options=questions | self._columns(types),
+            limits=(1 if kind in RULES_OF_ONE_FIELD else 2, 2 if kind == "within" else 100),
             help=self.review.text(f"type_sections.rule.{kind}"),
         )
         if kind == "sum":
             yield self._setting("total", "one", options=questions, required=True)
-        if kind == "within":
+        if RULE_PARAMETERS.get(kind) == "days":
             yield self._setting("days", "whole", limits=(0, 36_500), required=True)
+        if kind == "at_most":
+            yield self._setting("limit", "number", required=True)
+        yield self._setting("warns", "flag", default=False)
         yield self._setting("says", "long_texts", required=True)
         yield self._setting("said_at", "one", options=questions)
         yield self._condition("when")
@@ -165,6 +179,19 @@ class Section:
                 yield Setting(f"scan.{name}.into", "one", into, photos, group=group)
                 yield Setting(f"scan.{name}.title", "texts", title, group=group)
 
+    def _approval(self, _: Part) -> Iterator[Setting]:
+        meanings = {x: self.review.text(f"type_sections.meaning.{x}") for x in get_args(Meaning)}
+        yield self._setting("means", "one", options=meanings, required=True)
+        yield self._setting("waits", "flag", default=False)
+        yield self._setting("note", "long_texts")
+        yield self._condition("when")
+        if dates := self._questions({"date"}) | self._columns({"date"}):
+            yield self._setting("passed", "some", options=dates)
+
+    def _decision(self, _: Part) -> Iterator[Setting]:
+        questions = self._questions(ANY_TYPE - {"attachment", "properties", "line", "area"})
+        yield self._setting("states", "some", options=questions)
+
     def _work(self, work: Part) -> Iterator[Setting]:
         orders = {
             kind: self.review.say(dict(label.items()))
@@ -178,13 +205,15 @@ class Section:
             if kind in (*work.get("orders", ()), *work.get("orders_first", ())):
                 group = self._term("orders_first")
                 yield Setting(f"orders_first.{kind}", "condition", label, group=group)
+                group = self._term("orders_unless")
+                yield Setting(f"orders_unless.{kind}", "exception", label, group=group)
         group, reasons = self._term("urgent"), self._questions({"long_text"})
         yield self._setting("after_urgent_work", "flag", default=False, group=group)
         yield self._setting("urgent_why", "one", options=reasons, group=group)
-        for field in self.deciders:
+        for field in fields_of(self.content):
             key, options = f"urgent_answers.{field['name']}", dict(self.review.options(field))
             label = self._term("urgent_answer", name=self._label(field))
-            if field["type"] != "choices":
+            if field["type"] in ("choice", "yes_no"):
                 yield Setting(key, "one", label, options, group=group)
 
     def _documentation(self, item: Part) -> Iterator[Setting]:
@@ -196,6 +225,7 @@ class Section:
         yield self._setting("required", "flag", default=True)
         yield self._setting("on_site", "flag", default=False)
         yield self._condition("shown_when")
+        yield self._setting("unless", "exception")
 
     def _duty(self, duty: Part) -> Iterator[Setting]:
         yield self._setting("label", "texts", required=True)
@@ -234,6 +264,14 @@ class Section:
     def _questions(self, types: Collection[str] = ANY_TYPE) -> dict[str, str]:
         fields = fields_of(self.content)
         return {field["name"]: self._label(field) for field in fields if field["type"] in types}
+
+    def _columns(self, types: Collection[str]) -> dict[str, str]:
+        return {
+            f"{field['name']}.{each['name']}": f"{self._label(field)}: {self._label(each)}"
+            for field in fields_of(self.content)
+            for each in field.get("columns", [])
+            if each["type"] in types
+        }
 
     def _kinds(self, entry: Part) -> dict[str, str]:
         """Return the attachment types, including the entry's own if no form offers it."""

@@ -10,8 +10,10 @@ from gateway.features.case_types.editor.content import Part
 from gateway.features.case_types.editor.controls import LONGEST_TEXT, Controls
 
 Widget = Literal[
-    "texts", "long_texts", "text", "number", "whole", "flag", "one", "some", "ordered", "condition"
-]
+    "texts", "long_texts", "text", "number", "whole", "flag", "one", "some", "ordered", "condition",
+    "exception",
+]  # fmt: skip
+"""An `exception` is a condition that cannot always hold."""
 SPARE_POSITIONS = 3
 
 
@@ -52,7 +54,7 @@ class Setting:
 
     def apply(self, part: Part, controls: Controls, deciders: list[Part]) -> None:
         """Store the posted value, or delete the key if the control is empty."""
-        if self.widget == "condition":
+        if self.widget in ("condition", "exception"):
             value = self._condition(part, controls, deciders)
         elif (value := self._read(part, controls)) in ("", [], {}):
             value = None
@@ -96,7 +98,8 @@ class Setting:
         return distinct
 
     def _condition(self, part: Part, controls: Controls, deciders: list[Part]) -> Any:
-        mode = controls.one_of(self.name, ("never", "always", "when"))
+        always = ["always"] if self.widget == "condition" else []
+        mode = controls.one_of(self.name, ("never", *always, "when"))
         if mode != "when":
             return {} if mode == "always" else None
         condition = controls.condition(self.name, deciders, self.value(part) or {})

@@ -62,7 +62,7 @@ def copied_type(controls: Controls, original: Part) -> Part:
 
 def terms_of(content: Part) -> Part:
     """Return the keys that the form about the case type can change, to detect edit conflicts."""
-    elsewhere = ("steps", "rules", "quick", "work", "version")
+    elsewhere = ("steps", "rules", "quick", "approval", "decision", "work", "version")
     return {key: part for key, part in content.items() if key not in elsewhere}
 
 

@@ -91,7 +91,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "corrections": corrections.show(),
         "other_fields": corrections.choices,
         "status_box": status_box(case, values),
-        "takes_reference": "own_reference" in values["fields"] and case.status not in ENDED,
+        "takes_reference": bool(data.type.name_of("own_reference")) and case.status not in ENDED,
         "lookup": None,
         "pick_value": pick_value,
         "may_write": writes and data.case.standing in ("applicant", "contribute"),

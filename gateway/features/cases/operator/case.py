@@ -35,7 +35,7 @@ from gateway.ui.routes import operator_pages
 from gateway.ui.viewer import viewed_document
 from services.cases.contract.operations.context import ReportPresence
 from services.cases.contract.operations.pages import LoadStaffCasePage
-from services.cases.contract.types.case import CaseView, asks_for_dispensation
+from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
 from services.cases.contract.types.enums import Texts
 from services.chassis import clock
@@ -207,7 +207,7 @@ def _handling_step(case: CaseView, actor: Actor) -> str:
     is_unanswered = case.status in ("received", "in_progress") and not case.proposal
     if is_unanswered and case.awaits_document:
         return "workbench.add_document"
-    if is_unanswered and asks_for_dispensation(case.values):
+    if is_unanswered and case.needs_decision:
         return "workbench.decide_dispensation"
     if case.status == "received" and main in (ACCEPT, TAKE_NOTE):
         return "workbench.accept_or_take"

@@ -10,7 +10,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.cases.applicant import find_applicant
 from gateway.features.cases.case_page_data import documents_by_id
-from gateway.features.drafts.step_page import attached_names, is_recent
+from gateway.features.drafts.step_page import attached_names, first_step, is_recent
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller, Contractor
@@ -86,18 +86,14 @@ async def create_draft(request: Request, caller: Contractor) -> Response:
         reference_case=form.text("reference_case") or None,
         applicant=await find_applicant(caller),
     )
-    return await _first_step(caller, case)
+    return redirect(await first_step(caller, case))
 
 
 @router.post("/saker/{case_id}/ny-utgave")
 async def renew_draft(request: Request, caller: Contractor, case_id: str) -> Response:
     """Upgrade the draft to the newest version of its case type and open its first step."""
-    return await _first_step(caller, await submit(request, caller, RenewDraft, case_id=case_id))
-
-
-async def _first_step(caller: Caller, case: CaseView) -> Response:
-    case_type = await type_of(caller, case)
-    return redirect(f"/saker/{case.case_id}/skjema/{case_type.steps[0].key}")
+    case = await submit(request, caller, RenewDraft, case_id=case_id)
+    return redirect(await first_step(caller, case))
 
 
 @router.get("/saker/{case_id}/utkastversjoner")

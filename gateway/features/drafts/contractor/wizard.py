@@ -9,10 +9,11 @@ from fastapi import Request, Response
 from gateway.features.addresses.form_rows import AddressLookup
 from gateway.features.drafts.autosaving import autosave
 from gateway.features.drafts.conflicts import SETTLE, chosen_answers, conflict_page
+from gateway.features.drafts.other_forms import LEAD, continue_in
 from gateway.features.drafts.row_buttons import complete_properties, press_row_button
 from gateway.features.drafts.saving import PostedAnswers, save_and_merge
 from gateway.features.drafts.step_files import drop_file, take_files
-from gateway.features.drafts.step_page import DraftStep, step_page
+from gateway.features.drafts.step_page import DraftStep, first_step, step_page
 from gateway.platform.problem import Problem
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import RemoteRefusal
@@ -63,6 +64,10 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
             values[pressed.name] = answered_rows(kind, pressed.rows)
         refused = await take_files(request, caller, here, form, values)
         saved = await save_and_merge(caller, _draft_of_form(form, here, values))
+        onward = "/saker?vis=kladder" if wanted == "later" else here.url
+        if wanted.startswith(LEAD) and not (refused or (saved.others and saved.others.conflicts)):
+            copy = await continue_in(caller, saved.case, wanted.removeprefix(LEAD))
+            onward = await first_step(caller, copy)
     except FAILURES as failure:
         problem = problem_for(caller, failure)
         return await step_page(request, caller, here, problem=problem, typed=values)
@@ -78,7 +83,7 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
         return await step_page(request, caller, here, problem=refused, typed=typed, lookup=lookup)
     if wanted == "next":
         return await _go_on(request, caller, here, lookup, form.all("confirmed_warnings"))
-    return redirect("/saker?vis=kladder" if wanted == "later" else here.url)
+    return redirect(onward)
 
 
 def _has_new_questions(here: DraftStep, form: PostedForm) -> bool:

@@ -77,7 +77,11 @@ def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
     session, utility, code = work.session, work.actor.utility, case_type.definition.code
     current = case_types.find_newest(session, utility, code, work.now)
     return TypeReport(
-        faults=[*_number_faults(work, case_type), *_layer_faults(work, case_type)],
+        faults=[
+            *_number_faults(work, case_type),
+            *_layer_faults(work, case_type),
+            *_lead_faults(work, case_type),
+        ],
         code=code,
         version=case_type.definition.version,
         edition=type_versions.edition_of(session, utility, code, case_type.definition.version),
@@ -101,7 +105,11 @@ def publish(work: Work, case_type: CaseType, valid_from: datetime | None) -> Typ
     valid_from = valid_from or work.now
     if valid_from < work.now:
         raise InstantPassed(errors=[FieldError(field="valid_from", code="instant_passed")])
-    faults = [*_number_faults(work, case_type), *_layer_faults(work, case_type)]
+    faults = [
+        *_number_faults(work, case_type),
+        *_layer_faults(work, case_type),
+        *_lead_faults(work, case_type),
+    ]
     if faults:
         raise refusal(faults)
     session, utility = work.session, work.actor.utility
@@ -134,6 +142,16 @@ def _layer_faults(work: Work, case_type: CaseType) -> list[Fault]:
         Fault(code="unknown_layer", place=name, line=None, facts={"name": code})
         for name, code in fields.items()
         if code not in known
+    ]
+
+
+def _lead_faults(work: Work, case_type: CaseType) -> list[Fault]:
+    """Return an error for each choice that leads to a type which does not exist."""
+    return [
+        Fault(code="unknown_type", place=name, line=None, facts={"name": code})
+        for name, field in case_type.fields.items()
+        for code in {choice.leads_to for choice in field.choices} - {""}
+        if not case_types.find_newest(work.session, work.actor.utility, code, work.now)
     ]
 
 

@@ -1,5 +1,5 @@
 code: DISP
-version: 2
+version: 3
 order: 103
 class: application
 topic: running
@@ -25,6 +25,10 @@ appeal_body: municipal
 letters: [receipt, deficiency, decision]
 old_names: [Søknad om dispensasjon, Fravik fra VA-norm]
 keywords: [dispensasjon, fravik, unntak, avvik, VA-norm, sanitærreglement]
+approval:
+  - {means: permit_for_period, waits: true}
+decision:
+  states: [followed_case, rule_book, rule, alternative, lasting, until]
 
 steps:
   - key: work
@@ -73,6 +77,7 @@ steps:
           - {value: temporary, label: {nb: Midlertidig, nn: Mellombels, en: For a time}}
       - name: until
         type: date
+        role: period_end
         required: true
         shown_when: {lasting: [temporary]}
         label: {nb: Til og med, nn: Til og med, en: Until}

@@ -1,5 +1,5 @@
 code: ETTER
-version: 3
+version: 4
 order: 6
 class: notice
 topic: running
@@ -26,6 +26,10 @@ preconditions:
   - nb: Saken er sendt inn og ikke avsluttet.
     nn: Saka er sendt inn og ikkje avslutta.
     en: The case has been sent in and has not ended.
+approval:
+  - {means: registration}
+decision:
+  states: [followed_case, what, replaced]
 
 steps:
   - key: work

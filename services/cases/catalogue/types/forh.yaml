@@ -1,5 +1,5 @@
 code: FORH
-version: 4
+version: 5
 order: 3
 class: statement
 topic: plan
@@ -29,6 +29,9 @@ letters: [receipt, deficiency, statement]
 old_names: [Forhåndsuttalelse, Søknad om forhåndsuttalelse, Søknad om VA-rammeplan]
 keywords: [nybygg, rammetillatelse, igangsetting, overvann, byggesak, prosjektering]
 preconditions: []
+decision:
+  states: [stage, building_kind, floor_area, dwelling_units, stormwater_solution, stormwater_quantity,
+    deviation_reason, pipe_services, pipe_dimension, building_case]
 
 steps:
   - block: property

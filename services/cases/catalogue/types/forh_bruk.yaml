@@ -1,5 +1,5 @@
 code: FORH-BRUK
-version: 3
+version: 4
 order: 12
 class: statement
 topic: plan
@@ -24,6 +24,8 @@ deadline: {weeks: =answer_default_weeks}
 letters: [receipt, deficiency, statement]
 old_names: [Forhåndsuttalelse ved bruksendring, Søknad om ny boenhet]
 keywords: [bruksendring, hybel, leilighet, seksjonering, utleie, kjellerleilighet]
+decision:
+  states: [change, use_before, use_after, units_before, units_after, water_demand, building_case]
 
 steps:
   - block: property

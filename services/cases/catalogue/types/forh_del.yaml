@@ -1,5 +1,5 @@
 code: FORH-DEL
-version: 3
+version: 4
 order: 11
 class: statement
 topic: plan
@@ -24,6 +24,8 @@ deadline: {weeks: =answer_default_weeks}
 letters: [receipt, deficiency, statement]
 old_names: [Forhåndsuttalelse ved fradeling, Uttalelse til delingssøknad]
 keywords: [fradeling, tomt, parsell, delingssak, arealoverføring]
+decision:
+  states: [parcels, total_area, supply_plan, building_case]
 
 steps:
   - block: property

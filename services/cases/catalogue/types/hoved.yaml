@@ -1,5 +1,5 @@
 code: HOVED
-version: 7
+version: 8
 order: 90
 class: application
 topic: mains
@@ -33,6 +33,16 @@ preconditions:
   - nb: VA-rammeplanen er godkjent der reguleringsplanen krever det.
     nn: VA-rammeplanen er godkjend der reguleringsplanen krev det.
     en: The water and sewer framework plan is approved where the zoning plan asks for one.
+approval:
+  - when: {stage: [frame]}
+    means: statement
+    note:
+      nb: Arbeidet kan ikke starte før detaljplanene er godkjent. Send dem som en ny søknad.
+      nn: Arbeidet kan ikkje starte før detaljplanane er godkjende. Send dei som ein ny søknad.
+      en: Work may not start until the detailed plans are approved. Send them as a new application.
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [stage, work_kind, pipes, manholes, total_length, hydrants, deviation_reason]
 work:
   orders: [shut_off, turn_on, tapping, connection, inspection, meter, flushing]
   documentation_weeks: 4
@@ -40,10 +50,11 @@ work:
     - {part: as_built_plan}
     - {part: survey}
     - {part: manhole_cards}
-    - {part: pipe_inspection}
-    - {part: pressure_test}
-    - {part: tightness_test}
-    - {part: disinfection}
+    - {part: pipe_inspection, shown_when: {pipes.service: [foul, storm, combined]}}
+    - {part: pressure_test, shown_when: {pipes.service: [water]}}
+    - {part: tightness_test, shown_when: {pipes.service: [foul, storm, combined]}}
+    - {part: disinfection, shown_when: {pipes.service: [water]}}
+    - {part: operating_manual, shown_when: {work_kind: [pumping, retention]}}
     - {part: quality_records}
     - {part: declarations, required: false}
     - {part: deviations, required: false}

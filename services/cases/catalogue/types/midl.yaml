@@ -1,5 +1,5 @@
 code: MIDL
-version: 5
+version: 6
 order: 22
 class: application
 topic: connect
@@ -32,8 +32,15 @@ preconditions:
   - nb: Når tilknytningen er slutt, må den plugges og meldes, og måleren leveres tilbake. Gebyrene løper til det er godkjent.
     nn: Når tilknytinga er slutt, må ho pluggast og meldast, og målaren leverast tilbake. Gebyra går til det er godkjent.
     en: When it ends it must be plugged and reported, and the meter returned. Fees run until that is approved.
+approval:
+  - {means: permit_for_period, waits: true}
+decision:
+  states: [purpose, services, network, backflow_category, own_standpipe, meter_number, discharge_quantity,
+    discharge_kind, planned_start, planned_end]
 work:
   orders: [shut_off, turn_on, connection, inspection, meter]
+  orders_unless:
+    connection: {network: [private]}
   documentation:
     - {part: plug_photo}
     - {part: deviations, required: false}

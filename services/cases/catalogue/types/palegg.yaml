@@ -1,5 +1,5 @@
 code: PALEGG
-version: 7
+version: 8
 order: 43
 class: notice
 topic: work
@@ -27,6 +27,10 @@ lapse_years: null
 letters: [receipt, deficiency, decision]
 old_names: [Melding om utbedret lekkasje, Svar på pålegg, Melding om separering]
 keywords: [pålegg, lekkasje, separering, utbedring, fellesledning]
+approval:
+  - {means: work_done}
+decision:
+  states: [order_number, order_kind, done_on, pipe_services, pipe_dimension, pipe_length, pipe_material]
 
 steps:
   - block: property
@@ -84,7 +88,7 @@ steps:
       - block: attachments
         only: [photos]
         required: true
-        with: {photos: {help: {nb: Bilder i åpen grøft før gjenfylling., nn: Bilete i open grøft før attfylling., en: Photos in the open trench before filling.}}}
+        with: {photos: {help: {nb: "Bilder av det som er gjort, i åpen grøft hvis det er gravd.", nn: "Bilete av det som er gjort, i open grøft om det er grave.", en: "Photos of what was done, in the open trench if you dug."}}}
       - block: attachments
         only: [survey]
         required_when: {order_kind: [separation]}

@@ -1,5 +1,5 @@
 code: PASL-FETT
-version: 5
+version: 6
 order: 4
 class: application
 topic: discharge
@@ -37,6 +37,14 @@ preconditions:
   - nb: Virksomheten har eller inngår avtale om tømming.
     nn: Verksemda har eller inngår avtale om tømming.
     en: The business has, or will make, an agreement on emptying.
+approval:
+  - {when: {application_kind: [registered]}, means: registration}
+  - {when: {change_kind: [size]}, means: permit_to_build, waits: true}
+  - {when: {application_kind: [changed]}, means: registration, waits: true}
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [application_kind, change_kind, kitchen_kind, kitchen_kind_other, meals_per_day, placement,
+    separator_make, separator_size, grease_volume, water_volume, daily_discharge, temperature, ph, cod]
 work:
   orders: [shut_off, turn_on, connection, inspection]
   documentation:
@@ -46,6 +54,7 @@ work:
     - {part: trench_photos, required: false}
     - {part: deviations, required: false}
   duties:
+    - {duty: emptying_agreement, due_weeks: 4, shown_when: {application_kind: [registered], emptying_agreement: ["no"]}}
     - {duty: separator_report, due_months: 12, every_months: 12}
 
 steps:

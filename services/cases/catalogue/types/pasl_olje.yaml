@@ -1,5 +1,5 @@
 code: PASL-OLJE
-version: 5
+version: 6
 order: 70
 class: application
 topic: discharge
@@ -36,6 +36,15 @@ preconditions:
   - nb: "Utskilleren tømmes og kontrolleres av uavhengig fagkyndig minst hvert {oil_control_years}. år."
     nn: "Utskiljaren blir tømd og kontrollert av uavhengig fagkunnig minst kvart {oil_control_years}. år."
     en: "The separator is emptied and inspected by an independent expert at least every {oil_control_years} years."
+approval:
+  - {when: {application_kind: [registered]}, means: registration}
+  - {when: {change_kind: [size]}, means: permit_to_build, waits: true}
+  - {when: {application_kind: [changed]}, means: registration, waits: true}
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [application_kind, change_kind, separator_make, separator_size, standard_missing_reason,
+    separator_volume, separator_year, separator_material, business_kind, drained_areas, daily_discharge,
+    requirements, departure]
 work:
   orders: [shut_off, turn_on, connection, inspection]
   documentation:
@@ -45,6 +54,7 @@ work:
     - {part: emptying_agreement}
     - {part: deviations, required: false}
   duties:
+    - {duty: emptying_agreement, due_weeks: 4, shown_when: {application_kind: [registered], emptying_agreement: ["no"]}}
     - {duty: separator_report, due_months: 12, every_months: 12}
     - {duty: separator_control, due_months: =oil_control_months, every_months: =oil_control_months}
 
@@ -243,3 +253,12 @@ steps:
         help: {nb: Avtale om kontroll og prøvetaking., nn: Avtale om kontroll og prøvetaking., en: Agreement on inspection and sampling.}
       - block: attachments
         only: [other_attachments]
+rules:
+  - kind: waited
+    fields: [neighbours_notified_on]
+    days: =neighbour_notice_days
+    warns: true
+    says:
+      nb: De som er varslet, skal ha hatt minst fire uker til å uttale seg. Før det er ikke søknaden fullstendig.
+      nn: Dei som er varsla, skal ha hatt minst fire veker til å uttale seg. Før det er ikkje søknaden fullstendig.
+      en: Those notified must have had at least four weeks to comment. Until then the application is not complete.

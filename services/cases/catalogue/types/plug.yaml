@@ -1,5 +1,5 @@
 code: PLUG
-version: 6
+version: 7
 order: 41
 class: notice
 topic: work
@@ -26,11 +26,27 @@ appeal_body: municipal
 letters: [receipt, deficiency, decision]
 old_names: [Pluggemelding, Melding om plugging, Opphør av abonnement, Utkobling av vann og avløp]
 keywords: [plugging, riving, utkobling, fraviking, opphør, gebyrstopp]
+approval:
+  - {when: {is_done: ["yes"]}, means: work_done}
+  - {passed: [plugs.plugged_on], means: work_done}
+  - when: {plug_reason: [demolition]}
+    means: permit_to_build
+    note:
+      nb: Bygget kan ikke rives før vi har godkjent dokumentasjonen av pluggingen.
+      nn: Bygget kan ikkje rivast før vi har godkjent dokumentasjonen av plugginga.
+      en: The building may not be demolished until we have approved the documentation of the plugging.
+  - {means: permit_to_build}
+decision:
+  states: [plug_reason, plug_period, plugs, stop_fees, meter_number, meter_reading, done_on]
 work:
   orders: [shut_off, turn_on, inspection]
   documentation:
     - {part: plug_photo}
     - {part: as_built_plan, required: false}
+  duties:
+    - {duty: meter_returned, follows: completion, due_weeks: 2, shown_when: {meter_number: ["yes"]}}
+  reported_done:
+    - {when: {is_done: ["yes"]}, date: done_on, documentation: {plug_photo: photos}}
 
 steps:
   - block: property
@@ -78,7 +94,7 @@ steps:
         columns:
           - {name: service, type: choice, required: true, label: {nb: Ledning, nn: Leidning, en: Pipe}, choices: pipe_service}
           - {name: point, type: text, required: true, max_length: 200, label: {nb: Sted (kum eller mål fra fast punkt), nn: Stad (kum eller mål frå fast punkt), en: Place (manhole or measures from a fixed point)}}
-          - {name: plugged_on, type: date, label: {nb: Dato, nn: Dato, en: Date}}
+          - {name: plugged_on, type: date, label: {nb: Ble plugget, nn: Vart plugga, en: Plugged on}}
           - {name: photo, type: text, max_length: 80, label: {nb: Viser på bilde, nn: Viser på bilete, en: Shown in photo}}
       - name: clamp_removed
         type: yes_no
@@ -98,16 +114,19 @@ steps:
           en: The owner must want it. Otherwise the fees go on.
       - name: meter_number
         type: text
+        role: old_meter_number
         max_length: 40
         label: {nb: Nummer på måler som tas ned, nn: Nummer på målar som blir teken ned, en: Number of the meter taken down}
         help: {nb: La stå tomt hvis det ikke er måler., nn: Lat stå tomt om det ikkje er målar., en: Leave empty if there is no meter.}
       - name: meter_reading
         type: number
+        role: old_meter_reading
         minimum: 0
         maximum: 9999999
         unit: m³
         label: {nb: Siste avlesning, nn: Siste avlesing, en: Last reading}
         help: {nb: Avleses når måleren tas ned., nn: Les av når målaren blir teken ned., en: Read when the meter is taken down.}
+      - block: done
       - block: urgency
       - block: dates
 
@@ -123,8 +142,11 @@ steps:
   - block: attachments_step
     fields:
       - block: attachments
-        only: [site_plan, photos]
+        only: [site_plan]
         required: true
+      - block: attachments
+        only: [photos]
+        required_when: {is_done: ["yes"]}
         with: {photos: {help: {nb: Bilder av hver plugg i åpen grøft., nn: Bilete av kvar plugg i open grøft., en: Photos of each plug in the open trench.}}}
       - block: attachments
         only: [survey, other_attachments]

@@ -1,5 +1,5 @@
 code: REV
-version: 2
+version: 3
 order: 101
 class: application
 topic: running
@@ -23,6 +23,10 @@ preconditions:
   - nb: Saken er godkjent.
     nn: Saka er godkjend.
     en: The case has been approved.
+approval:
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [followed_case, changed_parts, changes]
 
 steps:
   - key: work

@@ -1,5 +1,5 @@
 code: RORM
-version: 10
+version: 11
 order: 1
 class: notice
 topic: work
@@ -7,9 +7,9 @@ lifecycle: notice
 urgent: false
 title: {nb: Rørleggermelding, nn: Røyrleggjarmelding, en: Plumbing notice}
 summary:
-  nb: Melding om arbeid på private vann- og avløpsledninger som ikke krever byggesøknad, for eksempel reparasjon, mindre omlegging, vannmåler eller plugging.
-  nn: Melding om arbeid på private vass- og avløpsleidningar som ikkje krev byggjesøknad, til dømes reparasjon, mindre omlegging, vassmålar eller plugging.
-  en: Notice of work on private water and wastewater pipes that needs no building permit, such as repair, minor rerouting, water meter or plugging.
+  nb: Melding om arbeid på private vann- og avløpsledninger som ikke krever byggesøknad, for eksempel reparasjon eller mindre omlegging.
+  nn: Melding om arbeid på private vass- og avløpsleidningar som ikkje krev byggjesøknad, til dømes reparasjon eller mindre omlegging.
+  en: Notice of work on private water and wastewater pipes that needs no building permit, such as repair or minor rerouting.
 for_whom:
   nb: Godkjente rørleggerforetak.
   nn: Godkjende røyrleggjarføretak.
@@ -34,21 +34,38 @@ preconditions:
   - nb: Fagansvarlig har gyldig ADK1-sertifikat når arbeidet skjer i grøft.
     nn: Fagansvarleg har gyldig ADK1-sertifikat når arbeidet skjer i grøft.
     en: The person responsible holds a valid ADK1 certificate when the work is in a trench.
+approval:
+  - {when: {work_kind: [temporary]}, means: permit_for_period, waits: true}
+  - {when: {is_done: ["yes"]}, means: work_done}
+  - {when: {is_urgent: ["yes"]}, passed: [planned_start, planned_end], means: work_done}
+  - {when: {closes_public_line: ["no"], needs_dispensation: ["no"]}, means: permit_to_build}
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [work_kind, work_kind_other, done_on, pipe_services, pipe_dimension, pipe_length, pipe_material,
+    tank_handling, separator_kind, separator_size, meter_work, old_meter_number, old_meter_reading,
+    new_meter_number, meter_size, plug_period, plug_point, temporary_until, backflow_category,
+    closure_description, dispensation_rule, dispensation_reason]
 work:
   orders_first: {shut_off: {closes_public_line: ["yes"]}}
   after_urgent_work: true
   urgent_answers: {work_kind: repair, is_urgent: "yes"}
   urgent_why: urgent_reason
   orders: [shut_off, turn_on, tapping, connection, inspection, meter, flushing]
+  orders_unless:
+    tapping: {work_kind: [water_meter, plugging, septic_tank, separator]}
+    connection: {work_kind: [water_meter, plugging]}
+    inspection: {work_kind: [water_meter]}
   documentation:
-    - {part: trench_photos, shown_when: {work_kind: [repair, rerouting, septic_tank, separator, plugging, temporary, other]}}
-    - {part: as_built_plan, shown_when: {work_kind: [repair, rerouting, septic_tank, separator, plugging, temporary, other]}}
+    - {part: trench_photos, shown_when: {work_kind: [repair, rerouting, septic_tank, separator, other]}, unless: {digs: ["no"]}}
+    - {part: as_built_plan, shown_when: {work_kind: [repair, rerouting, septic_tank, separator, plugging, other]}}
+    - {part: plug_photo, shown_when: {work_kind: [plugging, temporary]}}
     - {part: meter_photo, shown_when: {work_kind: [water_meter]}}
-    - {part: survey, required: false, shown_when: {work_kind: [repair, rerouting, septic_tank, separator, plugging, temporary, other]}}
+    - {part: survey, required: false, shown_when: {work_kind: [repair, rerouting, septic_tank, separator, plugging, other]}, unless: {digs: ["no"]}}
     - {part: deviations, required: false}
   duties:
     - {duty: connection_ended, counted_from: temporary_until, shown_when: {work_kind: [temporary]}}
     - {duty: meter_returned, follows: completion, due_weeks: 2, shown_when: {work_kind: [water_meter], meter_work: [replace, remove]}}
+    - {duty: loaned_meter_returned, counted_from: temporary_until, due_weeks: 2, shown_when: {work_kind: [temporary], pipe_services: [water]}}
     - {duty: digging_permit, due_weeks: 1, shown_when: {is_urgent: ["yes"]}}
 
 steps:
@@ -72,11 +89,11 @@ steps:
         choices:
           - {value: repair, label: {nb: Reparasjon eller fornying, nn: Reparasjon eller fornying, en: Repair or renewal}}
           - {value: rerouting, label: {nb: Mindre omlegging, nn: Mindre omlegging, en: Minor rerouting}}
-          - {value: septic_tank, label: {nb: Utkobling av slamavskiller, nn: Utkopling av slamavskiljar, en: Disconnection of septic tank}}
+          - {value: septic_tank, leads_to: SLAM, label: {nb: Utkobling av slamavskiller, nn: Utkopling av slamavskiljar, en: Disconnection of septic tank}}
           - {value: separator, label: {nb: Utskifting av olje- eller fettutskiller, nn: Utskifting av olje- eller feittutskiljar, en: Replacement of oil or grease separator}}
-          - {value: water_meter, label: {nb: Vannmåler, nn: Vassmålar, en: Water meter}}
-          - {value: plugging, label: {nb: Plugging, nn: Plugging, en: Plugging}}
-          - {value: temporary, label: {nb: Brakkerigg eller annen midlertidig tilknytning, nn: Brakkerigg eller anna mellombels tilknyting, en: Site huts or other temporary connection}}
+          - {value: water_meter, leads_to: VMAL, label: {nb: Vannmåler, nn: Vassmålar, en: Water meter}}
+          - {value: plugging, leads_to: PLUG, label: {nb: Plugging, nn: Plugging, en: Plugging}}
+          - {value: temporary, leads_to: MIDL, label: {nb: Brakkerigg eller annen midlertidig tilknytning, nn: Brakkerigg eller anna mellombels tilknyting, en: Site huts or other temporary connection}}
           - {value: other, label: {nb: Annet, nn: Anna, en: Other}}
       - name: work_kind_other
         type: text
@@ -97,6 +114,15 @@ steps:
           nb: Hva skal gjøres, hvorfor, og hvordan. Nevn tilknytningspunkt og kummer.
           nn: Kva skal gjerast, kvifor, og korleis. Nemn tilknytingspunkt og kummar.
           en: What will be done, why, and how. Mention connection points and manholes.
+      - name: digs
+        type: yes_no
+        shown_when: {work_kind: [repair, separator, other]}
+        label: {nb: "Graves det?", nn: "Blir det grave?", en: "Is there any digging?"}
+        help:
+          nb: Svar nei ved for eksempel innvendig rørfornying. Da krever vi ikke bilder av åpen grøft.
+          nn: Svar nei ved til dømes innvendig røyrfornying. Då krev vi ikkje bilete av open grøft.
+          en: Answer no for relining, for example. We then ask for no photos of an open trench.
+      - block: done
       - block: dates
       - block: urgency
         with: {is_urgent: {required: false}}
@@ -225,6 +251,7 @@ steps:
           en: As close to the main as possible. State the manhole or measures from a fixed point.
       - name: temporary_until
         type: date
+        role: period_end
         required: true
         shown_when: {work_kind: [temporary]}
         label: {nb: Tilknytningen avsluttes, nn: Tilknytinga blir avslutta, en: The connection ends}
@@ -319,7 +346,7 @@ steps:
         required: true
       - block: attachments
         only: [photos]
-        required_when: {work_kind: [septic_tank, plugging, water_meter]}
+        required_when: {work_kind: [water_meter]}
       - name: shared_pipe_declaration
         type: attachment
         kind: ERKLARING_FELLES
@@ -329,3 +356,11 @@ steps:
           en: When the pipe is shared with other properties.
       - block: attachments
         only: [other_attachments]
+rules:
+  - kind: within
+    fields: [planned_start, temporary_until]
+    days: =temporary_longest_days
+    says:
+      nb: En midlertidig tilknytning varer høyst ett år om gangen.
+      nn: Ei mellombels tilknyting varer høgst eitt år om gongen.
+      en: A temporary connection lasts one year at most at a time.

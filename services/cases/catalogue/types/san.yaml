@@ -1,5 +1,5 @@
 code: SAN
-version: 7
+version: 8
 order: 2
 class: application
 topic: connect
@@ -9,9 +9,9 @@ title:
   nn: Tilknyting og sanitærabonnement
   en: Water and sewer connection
 summary:
-  nb: Søknad om å knytte en eiendom til vann og avløp, endre tilknytningen eller avslutte den.
-  nn: Søknad om å knyte ein eigedom til vatn og avløp, endre tilknytinga eller avslutte ho.
-  en: Application to connect a property to water and sewer, change the connection or end it.
+  nb: Søknad om å knytte en eiendom til vann og avløp, eller endre tilknytningen.
+  nn: Søknad om å knyte ein eigedom til vatn og avløp, eller endre tilknytinga.
+  en: Application to connect a property to water and sewer, or to change the connection.
 for_whom:
   nb: Rørlegger-, entreprenør- og konsulentforetak med ansvarsrett.
   nn: Røyrleggjar-, entreprenør- og konsulentføretak med ansvarsrett.
@@ -33,10 +33,20 @@ preconditions:
   - nb: Forhåndsuttalelse er gitt der byggesaken krever det.
     nn: Førehandsfråsegn er gitt der byggjesaka krev det.
     en: A preliminary statement has been given where the building case asks for it.
+approval:
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [subscription, earlier_case, building_work, building_kind, dwelling_units, pipes, manholes,
+    stop_valve, pipe_level, lowest_water_seal, backflow_protection, stormwater_solution,
+    stormwater_quantity, sealed_surface]
 work:
   orders: [shut_off, turn_on, tapping, connection, inspection, meter, flushing]
+  orders_unless:
+    tapping: {subscription: [end]}
+    connection: {subscription: [end]}
   documentation:
-    - {part: trench_photos}
+    - {part: trench_photos, unless: {subscription: [end]}}
+    - {part: plug_photo, shown_when: {subscription: [end]}}
     - {part: as_built_plan}
     - {part: survey, required: false}
     - {part: pressure_test, required: false}
@@ -66,7 +76,7 @@ steps:
           - {value: change, label: {nb: Endring, nn: Endring, en: Change}}
           - {value: repair, label: {nb: Reparasjon eller fornying, nn: Reparasjon eller fornying, en: Repair or renewal}}
           - {value: supplement, label: {nb: Tillegg til tidligere søknad, nn: Tillegg til tidlegare søknad, en: Addition to an earlier application}}
-          - {value: end, label: {nb: Avslutning, nn: Avslutting, en: Ending}}
+          - {value: end, leads_to: PLUG, label: {nb: Avslutning, nn: Avslutting, en: Ending}}
       - name: earlier_case
         type: case
         refers_to: decided
@@ -209,8 +219,11 @@ steps:
   - block: attachments_step
     fields:
       - block: attachments
-        only: [site_plan, responsibility, implementation_plan]
+        only: [site_plan]
         required: true
+      - block: attachments
+        only: [responsibility, implementation_plan]
+        required_when: {subscription: [new, change, repair, supplement]}
       - block: attachments
         only: [drain_plan]
         required_when: {building_work: [new_build]}

@@ -1,5 +1,5 @@
 code: SLAM
-version: 6
+version: 7
 order: 42
 class: notice
 topic: work
@@ -23,12 +23,19 @@ appeal_body: municipal
 letters: [receipt, deficiency, decision]
 old_names: [Melding om utkobling av slamavskiller, Sanering av slamavskiller, Utkobling av septiktank]
 keywords: [slamavskiller, septiktank, septik, utkobling, tømming]
+approval:
+  - {when: {is_done: ["yes"]}, means: work_done}
+  - {means: permit_to_build}
+decision:
+  states: [tank_material, tank_volume, tank_handling, new_connection, pipes, done_on]
 work:
-  orders: [inspection]
+  orders: [connection, inspection]
   documentation:
     - {part: trench_photos}
-    - {part: emptying_receipt}
+    - {part: emptying_receipt, unless: {emptying_receipt: ["yes"]}}
     - {part: as_built_plan, required: false}
+  reported_done:
+    - {when: {is_done: ["yes"]}, date: done_on, documentation: {trench_photos: photos}}
 
 steps:
   - block: property
@@ -98,6 +105,7 @@ steps:
           en: Then all must be listed under Property.
       - block: pipe_rows
         only: [pipes]
+      - block: done
       - block: urgency
       - block: dates
 
@@ -113,8 +121,11 @@ steps:
   - block: attachments_step
     fields:
       - block: attachments
-        only: [sketch, photos]
+        only: [sketch]
         required: true
+      - block: attachments
+        only: [photos]
+        required_when: {is_done: ["yes"]}
         with: {photos: {help: {nb: Bilder av tanken og av den nye ledningen i åpen grøft., nn: Bilete av tanken og av den nye leidningen i open grøft., en: Photos of the tank and of the new pipe in the open trench.}}}
       - name: emptying_receipt
         type: attachment

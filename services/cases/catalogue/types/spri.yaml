@@ -1,5 +1,5 @@
 code: SPRI
-version: 4
+version: 5
 order: 23
 class: application
 topic: connect
@@ -26,6 +26,11 @@ preconditions:
   - nb: Kapasiteten i området er avklart med oss.
     nn: Kapasiteten i området er avklart med oss.
     en: The capacity in the area has been clarified with us.
+approval:
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [building_kind, premises, housing_demand, business_demand, pressure_demand, duration, tank_volume,
+    filling_rate, backflow_category]
 work:
   orders: [shut_off, turn_on, tapping, connection, inspection, flushing]
   documentation:
@@ -61,7 +66,7 @@ steps:
         type: number
         required: true
         minimum: 0.1
-        maximum: =sprinkler_highest_housing
+        maximum: 1000
         unit: l/s
         shown_when: {premises: [housing]}
         label: {nb: Vannmengde, nn: Vassmengd, en: Water demand}
@@ -70,7 +75,7 @@ steps:
         type: number
         required: true
         minimum: 0.1
-        maximum: =sprinkler_highest
+        maximum: 1000
         unit: l/s
         shown_when: {premises: [business]}
         label: {nb: Vannmengde, nn: Vassmengd, en: Water demand}
@@ -106,6 +111,14 @@ steps:
         shown_when: {has_tank: ["yes"]}
         label: {nb: Tankvolum, nn: Tankvolum, en: Tank volume}
         help: {nb: Nyttbart volum., nn: Nyttbart volum., en: Usable volume.}
+      - name: filling_rate
+        type: number
+        minimum: 0.1
+        maximum: 1000
+        unit: l/s
+        shown_when: {has_tank: ["yes"]}
+        label: {nb: Vannmengde ved fylling, nn: Vassmengd ved fylling, en: Filling rate}
+        help: {nb: Det tanken tar fra nettet., nn: Det tanken tek frå nettet., en: What the tank draws from the network.}
       - name: backflow_category
         type: choice
         required: true
@@ -141,3 +154,31 @@ steps:
         help: {nb: Med vannmengde og trykk i tilknytningspunktet., nn: Med vassmengd og trykk i tilknytingspunktet., en: With demand and pressure at the connection.}
       - block: attachments
         only: [site_plan, other_attachments]
+rules:
+  - kind: at_most
+    fields: [housing_demand]
+    limit: =sprinkler_highest_housing
+    warns: true
+    when: {has_tank: ["no"]}
+    says:
+      nb: "Nettet gir vanligvis ikke mer enn {sprinkler_highest_housing} l/s. Avklar kapasiteten med oss før dere søker."
+      nn: "Nettet gir vanlegvis ikkje meir enn {sprinkler_highest_housing} l/s. Avklar kapasiteten med oss før de søkjer."
+      en: "The network usually supplies at most {sprinkler_highest_housing} l/s. Clarify the capacity with us before you apply."
+  - kind: at_most
+    fields: [business_demand]
+    limit: =sprinkler_highest
+    warns: true
+    when: {has_tank: ["no"]}
+    says:
+      nb: "Nettet gir vanligvis ikke mer enn {sprinkler_highest} l/s. Avklar kapasiteten med oss før dere søker."
+      nn: "Nettet gir vanlegvis ikkje meir enn {sprinkler_highest} l/s. Avklar kapasiteten med oss før de søkjer."
+      en: "The network usually supplies at most {sprinkler_highest} l/s. Clarify the capacity with us before you apply."
+  - kind: at_most
+    fields: [filling_rate]
+    limit: =sprinkler_highest
+    warns: true
+    when: {has_tank: ["yes"]}
+    says:
+      nb: "Nettet gir vanligvis ikke mer enn {sprinkler_highest} l/s. Avklar kapasiteten med oss før dere søker."
+      nn: "Nettet gir vanlegvis ikkje meir enn {sprinkler_highest} l/s. Avklar kapasiteten med oss før de søkjer."
+      en: "The network usually supplies at most {sprinkler_highest} l/s. Clarify the capacity with us before you apply."

@@ -1,5 +1,5 @@
 code: UTSL
-version: 7
+version: 8
 order: 80
 class: application
 topic: discharge
@@ -35,6 +35,11 @@ preconditions:
   - nb: Naboer og andre berørte er varslet, og har hatt minst fire uker til å uttale seg.
     nn: Naboar og andre råka er varsla, og har hatt minst fire veker til å uttale seg.
     en: Neighbours and others concerned are notified and have had at least four weeks to comment.
+approval:
+  - {means: permit_to_build, waits: true}
+decision:
+  states: [plant_work, sources, total_pe, solution, removal_phosphorus, removal_organic, recipient,
+    outlet_east, outlet_north, outlet_zone, wants_exemption, exemption_reason]
 work:
   orders: [inspection]
   documentation:
@@ -152,7 +157,10 @@ steps:
         type: yes_no
         required: true
         label: {nb: "Søker dere om unntak fra standardkravene?", nn: "Søkjer de om unntak frå standardkrava?", en: "Do you apply for an exemption from the standard rules?"}
-        help: {nb: Da gjelder ikke fristen over., nn: Då gjeld ikkje fristen over., en: The time above does not hold then.}
+        help:
+          nb: Da gjelder ikke seksukersfristen, og saken kan ta lengre tid.
+          nn: Då gjeld ikkje seksvekersfristen, og saka kan ta lengre tid.
+          en: The limit of six weeks does not apply then, and the case may take longer.
       - name: exemption_reason
         type: long_text
         required: true
@@ -234,3 +242,11 @@ rules:
       nb: Naboene må varsles før arbeidet starter.
       nn: Naboane må varslast før arbeidet startar.
       en: The neighbours must be notified before the work starts.
+  - kind: waited
+    fields: [neighbours_notified_on]
+    days: =neighbour_notice_days
+    warns: true
+    says:
+      nb: De som er varslet, skal ha hatt minst fire uker til å uttale seg. Før det er ikke søknaden fullstendig.
+      nn: Dei som er varsla, skal ha hatt minst fire veker til å uttale seg. Før det er ikkje søknaden fullstendig.
+      en: Those notified must have had at least four weeks to comment. Until then the application is not complete.

@@ -1,5 +1,5 @@
 code: VAKART
-version: 1
+version: 2
 order: 13
 class: notice
 topic: plan
@@ -27,6 +27,10 @@ preconditions:
   - nb: Dere har et saklig behov for kartet. Det kan inneholde opplysninger som er unntatt offentlighet, og gis ikke videre.
     nn: De har eit sakleg behov for kartet. Det kan innehalde opplysningar som er unnatekne offentlegheit, og blir ikkje gitt vidare.
     en: You have a factual need of the map. It may hold facts exempt from disclosure, and is not passed on.
+approval:
+  - {means: statement}
+decision:
+  states: [purpose, format]
 
 steps:
   - block: property

@@ -1,5 +1,5 @@
 code: VANNPOST
-version: 2
+version: 3
 order: 60
 class: application
 topic: connect
@@ -30,6 +30,10 @@ preconditions:
   - nb: Foretaket er godkjent. Godkjenningen gjelder foretaket, ikke en byggesak.
     nn: Føretaket er godkjent. Godkjenninga gjeld føretaket, ikkje ei byggjesak.
     en: The firm is approved. The permit is for the firm, not for a building case.
+approval:
+  - {means: permit_for_period, waits: true}
+decision:
+  states: [purpose, purpose_other, vehicles, yearly_quantity, planned_start, planned_end]
 
 steps:
   - block: property

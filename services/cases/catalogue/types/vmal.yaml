@@ -1,5 +1,5 @@
 code: VMAL
-version: 7
+version: 8
 order: 5
 class: notice
 topic: meter
@@ -29,12 +29,23 @@ preconditions:
   - nb: Eiendommen har godkjent tilknytning.
     nn: Eigedomen har godkjend tilknyting.
     en: The property has an approved connection.
+approval:
+  - {when: {meter_work: [hand_in]}, means: work_done}
+  - {means: permit_to_build}
+decision:
+  states: [meter_work, meter_use, replace_reason, old_meter_number, old_meter_reading, new_meter_number,
+    new_meter_reading, meter_size, meter_place]
 work:
   orders: [shut_off, turn_on, meter]
+  orders_unless:
+    shut_off: {meter_work: [hand_in]}
+    turn_on: {meter_work: [hand_in]}
   documentation:
     - {part: meter_photo}
   duties:
     - {duty: meter_returned, follows: completion, due_weeks: 2, shown_when: {meter_work: [replace, remove]}}
+    - {duty: meter_fitted, counted_from: handed_out_on, due_weeks: 2, shown_when: {meter_work: [hand_out]}}
+    - {duty: loaned_meter_returned, due_months: 12, shown_when: {meter_work: [new, hand_out], meter_use: [building_water]}}
   reported_done:
     - {when: {meter_work: [new, replace]}, date: fitted_on, answered: [new_meter_number], documentation: {meter_photo: photos}}
     - {when: {meter_work: [move]}, date: fitted_on, documentation: {meter_photo: photos}}
@@ -174,11 +185,14 @@ steps:
           en: The meter must not be on the sprinkler pipe.
       - name: handed_out_on
         type: date
-        required_when: {meter_work: [new]}
         label: {nb: Måleren ble utlevert, nn: Målaren vart utlevert, en: The meter was handed out}
-        help: {nb: Datoen på utleveringsseddelen., nn: Datoen på utleveringssetelen., en: The date on the delivery note.}
+        help:
+          nb: Datoen på utleveringsseddelen. La stå tomt hvis måleren ikke er hentet ut.
+          nn: Datoen på utleveringssetelen. Lat stå tomt om målaren ikkje er henta ut.
+          en: The date on the delivery note. Leave empty if the meter has not been handed out.
       - name: fitted_on
         type: date
+        role: done_on
         shown_when: {meter_work: [new, replace, move]}
         label: {nb: Måleren er montert, nn: Målaren er montert, en: The meter was fitted}
         help:
@@ -232,3 +246,12 @@ rules:
       nb: Måleren kan ikke være montert før den ble utlevert.
       nn: Målaren kan ikkje vere montert før han vart utlevert.
       en: The meter cannot be fitted before it was handed out.
+  - kind: recent
+    fields: [handed_out_on]
+    days: =meter_report_days
+    warns: true
+    when: {meter_work: [new, hand_out]}
+    says:
+      nb: "Det er mer enn {meter_report_days} dager siden. En måler som ikke ble montert innen den tid, må leveres tilbake."
+      nn: "Det er meir enn {meter_report_days} dagar sidan. Ein målar som ikkje vart montert innan den tid, må leverast tilbake."
+      en: "That is more than {meter_report_days} days ago. A meter that was not fitted by then must be returned."

@@ -7,6 +7,7 @@ from typing import ClassVar, Literal
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.types.case_rules import RuleRef
+from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import ClientView, PersonRef
 from services.chassis.messages import Message
@@ -23,7 +24,9 @@ class DutyDue(Message):
 class NoticeAccepted(CaseEvent):
     """The utility has acknowledged a notice of work. Work that is not yet done may start."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"client"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"client", "permit"})
+    permit: PermitSummary | None = None
+    """None in events from earlier releases."""
     reason: str = ""
     rule: RuleRef | None = None
     """The rule by which the notice was accepted automatically."""

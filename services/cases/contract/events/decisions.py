@@ -80,7 +80,9 @@ class DecisionCorrected(DecisionEvent):
 class StatementGiven(CaseEvent):
     """The utility answered a request for a preliminary statement."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"text", "client"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"text", "client", "answers"})
+    answers: list[tuple[Texts, Texts]] = []
+    """The label and value of each answer that the statement is about."""
     conditions: list[str]
     text: str
     given_by: PersonRef

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import ClassVar
 
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.types.approvals import Approval
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import CaseLink, ClientView, PersonRef, ZoneView
 
@@ -27,11 +28,15 @@ class CaseSubmitted(CaseEvent):
 class CaseReceived(CaseEvent):
     """The utility received the case and gave it a number and a zone; a receipt follows."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"summary", "translations", "client"})
+    unaudited: ClassVar[frozenset[str]] = frozenset(
+        {"summary", "translations", "client", "approval"}
+    )
     received_at: datetime
     expected_by: datetime | None
     zone: ZoneView | None
     is_appeal: bool = False
+    approval: Approval | None = None
+    """None for an appeal, and in events from earlier releases."""
     summary: list[tuple[Texts, str]]
     """Label and shown value of each answered field, for the receipt; values in bokmål."""
     translations: dict[int, Texts] = {}

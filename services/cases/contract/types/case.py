@@ -13,6 +13,7 @@ from services.cases.contract.types.actions import (
     ActionView as ActionView,  # noqa: PLC0414 - its deprecated import path
 )
 from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.approvals import Approval, Meaning
 from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.completion import Checklist
 from services.cases.contract.types.decisions import DecisionView, DeemedGrant, ProposalView
@@ -106,6 +107,8 @@ class CaseRow(Message):
     noted: bool = False
     """Whether the status `approved` means that a notice was accepted, without a decision."""
     stage: Stage | None = None
+    meaning: Meaning | None = None
+    """What the approval means; None before the case is approved, or if an earlier release did."""
     unread: int = 0
     """Number of case messages that the caller has not read."""
     news: bool = False
@@ -144,7 +147,7 @@ class CasePage(Message):
 
 
 def asks_for_dispensation(values: Mapping[str, Any]) -> bool:
-    """Return whether a form asks for a dispensation, which takes a decision."""
+    """Deprecated: use `CaseView.needs_decision`."""
     return values.get("needs_dispensation") is True
 
 
@@ -182,6 +185,10 @@ class CaseView(CaseRow):
     """The rule by which the notice was accepted automatically."""
     closes_on_acceptance: bool = False
     """Whether the case is a notice that awaits acceptance and reports its work as done."""
+    approval: Approval | None = None
+    """What approving the case means; None for an appeal or a repair order."""
+    needs_decision: bool = False
+    """Whether the form asks for a dispensation, so that even a notice takes a decision."""
     awaits_document: bool = False
     """Whether the case asks for a document, such as a map, that the utility has not yet added."""
     meter_warnings: list[AnswerWarning] = []

@@ -7,6 +7,7 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
+from services.cases.contract.types.approvals import ApprovalTerms
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import (
     CaseClass,
@@ -29,6 +30,8 @@ class Choice(Message):
 
     value: str
     label: Texts
+    leads_to: str = ""
+    """Code of the case type that is made for this choice. The form sends the user there."""
 
 
 MOST_FILES = 20
@@ -43,6 +46,8 @@ class FieldView(Message):
     label: Texts
     help: Texts | None = None
     required: bool = False
+    role: str = ""
+    """What the portal uses the answer for; see `roles.py`."""
     shown_when: dict[str, list[str]] = {}
     """Condition for showing the field: the allowed values of other fields, all of which must match.
 
@@ -78,7 +83,7 @@ class FieldView(Message):
     @property
     def is_correctable(self) -> bool:
         """Whether the answer to a deficiency letter may change it without being asked to."""
-        is_own = self.name == "own_reference"  # it has an action of its own, for the applicant only
+        is_own = self.role == "own_reference"  # it has an action of its own, for the applicant only
         return not (self.type in ("attachment", "case") or self.touches or is_own)
 
 
@@ -87,8 +92,21 @@ RULE_FIELD_TYPES = {
     "within": {"date"},
     "past": {"date"},
     "sum": {"number"},
+    "waited": {"date"},
+    "recent": {"date"},
+    "at_most": {"number"},
 }
 """Field types that each rule kind can compare; unlisted rule kinds accept any type."""
+RULE_PARAMETERS = {
+    "within": "days",
+    "waited": "days",
+    "recent": "days",
+    "sum": "total",
+    "at_most": "limit",
+}
+"""The parameter that a rule kind requires, and that no other kind may have."""
+RULES_OF_ONE_FIELD = ("past", "sum", "waited", "recent", "at_most")
+"""The rule kinds for which one field is enough."""
 
 
 class FormRule(Message):
@@ -97,7 +115,9 @@ class FormRule(Message):
     `order`: the values are in non-decreasing order. `within`: the second date is at most `days`
     after the first. `past`: no date is in the future. `sum`: the numbers add up to `total`;
     `rows.column` sums a column. `any_of`: at least one field is answered. `equal`: all values are
-    the same. The error is shown at `said_at`, else at `total`, else at the last field.
+    the same. `waited` and `recent`: the dates are at least, or at most, `days` before today.
+    `at_most`: no number is above `limit`. The error is shown at `said_at`, else at `total`, else
+    at the last field.
     """
 
     kind: RuleKind
@@ -106,6 +126,9 @@ class FormRule(Message):
     said_at: str = ""
     """The field at which the error is shown, if not the default."""
     days: int | None = None
+    limit: float | None = None
+    warns: bool = False
+    """Whether the rule only warns, so that the user may confirm the answer and submit."""
     when: dict[str, list[str]] = {}
     """Condition under which the rule applies, in the format of `FieldView.shown_when`."""
     says: Texts
@@ -207,7 +230,12 @@ class CaseTypeView(CaseTypeSummary):
     """Name of the body that decides appeals; None if the type cannot be appealed."""
     work: WorkTerms | None = None
     """Orders, documentation and obligations that follow approval; None if nothing is built."""
+    approval: list[ApprovalTerms] = []
     json_schema: dict[str, Any]
+
+    def name_of(self, role: str) -> str:
+        """Return the name of the field that has a role; empty if there is none."""
+        return next((x.name for step in self.steps for x in step.fields if x.role == role), "")
 
 
 class OrderableWork(Message):

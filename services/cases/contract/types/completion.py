@@ -36,7 +36,12 @@ class DocumentationPart(Message):
     requested.
     """
     shown_when: dict[str, list[str]] = {}
-    """Form answers for which the item applies, in the format of `FieldView.shown_when`."""
+    """Form answers for which the item applies, in the format of `FieldView.shown_when`.
+
+    It may also name a column (`pipes.service`), or another field: `yes` if that is answered.
+    """
+    unless: dict[str, list[str]] = {}
+    """Form answers for which the item does not apply after all."""
 
 
 class DoneReport(Message):
@@ -61,6 +66,8 @@ class WorkTerms(Message):
     """What a firm may order and must deliver once a case of this type is approved."""
 
     orders: list[OrderKind] = []
+    orders_unless: dict[OrderKind, dict[str, list[str]]] = {}
+    """Form answers for which a kind of work cannot be ordered after all."""
     orders_first: dict[OrderKind, dict[str, list[str]]] = {}
     """Orders required before the work may start, each with the form answers that make it
     required.

@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from services.cases.contract.types.approvals import Approval
 from services.cases.contract.types.enums import Outcome, Texts
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import Message
@@ -65,8 +66,10 @@ class ProposalView(DecisionView):
 
 
 class PermitSummary(Message):
-    """What an approval covers and requires, for the decision letter."""
+    """What an approval covers and requires, for the letter that gives it."""
 
+    approval: Approval | None = None
+    """None in events from earlier releases."""
     answers: list[tuple[Texts, Texts]]
     """The label and value of each technical answer."""
     documentation: list[Texts]

@@ -45,7 +45,9 @@ Referable = Literal["open", "approved", "decided"]
 """The stage that a case must have reached before another case can refer to it."""
 
 
-RuleKind = Literal["order", "within", "past", "sum", "any_of", "equal"]
+RuleKind = Literal[
+    "order", "within", "past", "sum", "any_of", "equal", "waited", "recent", "at_most"
+]
 """Kinds of cross-field validation rule; see `FormRule`."""
 
 
@@ -129,7 +131,8 @@ FaultCode = Literal[
     "rule_kind", "version_reserved", "version_taken", "version_not_newer",
     "quick_unknown_field", "quick_field_type", "quick_hidden", "quick_preset", "quick_scan",
     "quick_scan_into", "touches_misplaced", "unknown_layer", "not_utf8", "repeated_key",
-    "impossible_date",
+    "impossible_date", "role_misplaced", "role_alone", "leads_misplaced", "unknown_type",
+    "approval_unreachable", "approval_waits", "approval_class", "approval_without_work",
 ]  # fmt: skip
 """Codes of validation errors in a case type definition."""
 

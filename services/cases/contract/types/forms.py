@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, Literal
 
 from services.cases.contract.types.drafts import CaseRef, Duplicate
+from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.fees import Fee
 from services.chassis.messages import Message
 
@@ -37,10 +38,11 @@ WarningCode = Literal[
     "reading_unchecked",
     "flat_in_house",
     "order_number_unknown",
+    "unusual",
 ]
 """`meter_fitted` and `meter_removed`: an earlier case reported the meter as fitted, or as removed.
 
-`meter_same`: the old and the new meter have the same number.
+`meter_same`: the old and the new meter have the same number. `unusual`: see `says`.
 """
 
 
@@ -55,6 +57,8 @@ class AnswerWarning(Message):
     """Identifies this warning about this value in `SubmitCase.confirmed_warnings`."""
     case: CaseRef | None = None
     """The earlier case that reported the meter, if the caller may see it."""
+    says: Texts | None = None
+    """The text of the case type's own rule."""
 
 
 class CheckView(Message):

@@ -266,6 +266,8 @@ class MeterSwapView(Message):
     new_number: str
     new_reading: float | None
     size: str
+    stops_fees: bool = False
+    """Whether the owner asks for the fees to stop from `done_on`. The line may have no meter."""
 
 
 class MeterSwaps(Message):

@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from services.cases.contract.types.approvals import Meaning
 from services.cases.contract.types.enums import (
     ItemStatus,
     OrderKind,
@@ -48,6 +49,7 @@ class PropertyCase(Message):
     noted: bool
     """Whether the status `approved` means that a notice was accepted, without a decision."""
     stage: Stage | None = None
+    meaning: Meaning | None = None
     firm: FirmRef
     applicant: ApplicantView = Field(default_factory=firm_as_applicant)
     created_at: datetime

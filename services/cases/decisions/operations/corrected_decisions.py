@@ -64,7 +64,7 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
                 "corrected_at",
             }
         ),
-        **letter_summary.of_decision(case, after, case.row.lapses_at),
+        **letter_summary.of_decision(case, after, case.lapses_at),
         appeal_until=None if case.row.awaits_notice else after.appeal_until,
         conditions=after.all_conditions,
         reason=request.reason,

@@ -191,7 +191,7 @@ def _lapses_at(case: LockedCase) -> datetime | None:
     row, since = case.row, case.work.now
     if row.type in statutory_types().lapse_from_application:
         since = row.complete_at or since
-    return lapses_at(since, case.type.definition.lapse_years)
+    return lapses_at(since, case.type.definition.lapse_years) if case.may_lapse else None
 
 
 def _legal_basis(case: LockedCase, outcome: str, given: str | None) -> str:
@@ -252,6 +252,7 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
     )
     case.emit(
         StatementGiven,
+        answers=letter_summary.answers(case),
         conditions=request.conditions,
         text=request.text,
         given_by=author,

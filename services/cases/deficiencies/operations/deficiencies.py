@@ -49,7 +49,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.submissions import changed_fields, files_of
 from services.cases.domain.withheld import shown_to
 from services.cases.model import Submission
-from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
+from services.cases.model.case_indexes import OWN_REFERENCE
 from services.cases.store import identity, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Refusal
@@ -234,7 +234,7 @@ def get_submissions(request: GetSubmissions, work: Work) -> Submissions:
     case = VisibleCase.load(work, request.case_id)
     versions = submissions.list_versions(work.session, request.case_id)
     earlier: list[Submission | None] = [None, *versions]
-    hidden = {OWN_REFERENCE_FIELD} if may_be_foreign(case.row, work.actor) else set()
+    hidden = {case.row.roles.name(OWN_REFERENCE)} if may_be_foreign(case.row, work.actor) else set()
     return Submissions(
         items=[
             shown_to(

@@ -48,7 +48,7 @@ WORKING: tuple[Transition, ...] = (
         "under_construction",
         "firm",
         "WorkStarted",
-        guards=("may_build", "work_not_started", "orders_placed"),
+        guards=("may_build", "work_follows", "work_not_started", "orders_placed"),
         optional=True,
         beside_appeal=True,
     ),

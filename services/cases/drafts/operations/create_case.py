@@ -49,7 +49,7 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
             placed = {name for name, x in source.type.fields.items() if x.type in _OF_THE_PROPERTY}
             answers = {name: value for name, value in answers.items() if name not in placed}
         copied = copy_answers(source.type, answers, case_type, local_day(work.now))
-        title = title or copy_title(source.row.title, source.row.place, source.row.form)
+        title = title or copy_title(source.row.title, source.row.place, source.row.by_role)
     known = _known_answers(work, case_type, request.applicant or Applicant(), copied.values)
     if reference is not None:
         known |= _reference_answers(reference, case_type)
@@ -105,17 +105,16 @@ def _load_own(work: Work, case_id: str | None) -> VisibleCase | None:
 
 def _reference_answers(reference: VisibleCase, case_type: CaseType) -> Form:
     """Return answers prefilled from the referenced case: its number and the shared fields."""
-    answers = {
-        case_type.case_field: reference.row.number,
-        **reference.row.form_for(reference.actor),
-    }
-    changed = affected(answers, redefined(reference.type.definition, case_type.definition))
-    shared = [name for name in prefill().reference if name not in changed]
-    return dict(fitting_answers([case_type.case_field, *shared], answers, case_type))
+    form = reference.row.form_for(reference.actor)
+    changed = affected(form, redefined(reference.type.definition, case_type.definition))
+    answers = reference.type.roles.read({x: form[x] for x in form if x not in changed})
+    answers["followed_case"] = reference.row.number
+    return dict(fitting_answers(["followed_case", *prefill().reference], answers, case_type))
 
 
 def _known_answers(work: Work, case_type: CaseType, applicant: Applicant, copied: Form) -> Form:
     """Return what is known about the firm and the responsible person, whom a copy may name."""
+    copied = case_type.roles.read(copied)
     earlier = [copied, *drafts.list_last_forms(work)]
     return {
         **({} if EAST in copied else default_zone(work, case_type)),

@@ -72,15 +72,16 @@ def save_form(request: SaveForm, work: Work) -> CaseView:
 
 def _stale_mobile(draft: LockedDraft, values: dict[str, Any]) -> dict[str, None]:
     """Clear an optional prefilled mobile number if a save names another person without one."""
-    person, row = prefill().person, draft.row
-    renamed = values.get(person.name, row.form.get(person.name)) != row.form.get(person.name)
-    if not renamed or person.mobile in values or person.mobile not in row.origin.prefilled:
+    row, person = draft.row, prefill().person
+    name, mobile = map(row.roles.name, (person.name, person.mobile))
+    renamed = values.get(name, row.form.get(name)) != row.form.get(name)
+    if not renamed or mobile in values or mobile not in row.origin.prefilled:
         return {}
-    field = draft.type.fields.get(person.mobile)
+    field = draft.type.fields.get(mobile)
     saves = drafts.list_changes(draft.work.session, row.id)
-    if field is None or field.required or any(person.mobile in each.after for each in saves):
+    if field is None or field.required or any(mobile in each.after for each in saves):
         return {}
-    return {person.mobile: None}
+    return {mobile: None}
 
 
 def compare_draft(request: CompareDraft, work: Work) -> DraftComparison:

@@ -37,7 +37,7 @@ from services.cases.contract.types.parties import (
 )
 from services.cases.domain.statuses import ENDED
 from services.cases.model import Case, CaseParty, PreviousFirm
-from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
+from services.cases.model.case_indexes import OWN_REFERENCE
 from services.cases.store import identity, orders, parties, previous_firms
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -166,10 +166,12 @@ def set_own_reference(request: SetOwnReference, work: Work) -> CaseView:
     row = case.row
     if row.status in {"draft", *ENDED}:
         raise ActionNotOpen(action="set_own_reference", status=row.status, reason="status")
-    answer = case.type.normalise({OWN_REFERENCE_FIELD: request.own_reference})
+    answer = case.type.normalise({row.roles.name(OWN_REFERENCE): request.own_reference})
     if request.own_reference != row.own_reference:
         case.set_form(
-            {**row.form, **answer} if request.own_reference else without_reference(row.form)
+            {**row.form, **answer}
+            if request.own_reference
+            else without_reference(row.roles, row.form)
         )
         row.version, row.updated_at = row.version + 1, work.now
         case.emit(OwnReferenceChanged)

@@ -79,7 +79,7 @@ def _matched_answers(
     matched = {}
     for form in answers.list_forms(work.session, case_ids, q):
         case_type = case_types.get(work.session, form.type, form.type_version)
-        values = without_reference(form.values) if shared else form.values
+        values = without_reference(case_type.roles, form.values) if shared else form.values
         values = withheld_from(work.actor, form.withheld).form(values)
         matched[form.case_id] = match_answers(case_type.text_answers(values), q, form.stems)
     return matched

@@ -11,7 +11,8 @@ from sqlalchemy import ScalarSelect, Select, func, select
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.enums import FirmTask, Status
 from services.cases.model import Case, CaseParty, Duty
-from services.cases.model.case_indexes import FITTER_FIELD
+from services.cases.model.case import answer
+from services.cases.model.case_indexes import FITTER
 from services.cases.store import filters, parties
 from services.cases.store.access import (
     FIRM_ID,
@@ -96,7 +97,7 @@ def list_fitters(work: Work) -> list[str]:
 
 @cache
 def _fitters(side: Side) -> Select[Sequence[str]]:
-    named = select(Case.form[FITTER_FIELD].astext).where(in_list_of(side))
+    named = select(answer(FITTER)).where(in_list_of(side))
     return _as_array(named.order_by(Case.updated_at.desc(), Case.id.desc()))
 
 

@@ -94,14 +94,15 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
         raise ActionNotOpen(action="correct_registration", status=row.status, reason="has_firm")
     details = {"name": request.name, "address": request.postal_address}
     typed = {k: v for k, v in request.values.items() if v and v != before.get(k)}
-    is_other = typed.get(CLIENT_NAME) not in (None, request.name)
+    name, address = map(case.type.roles.name, (CLIENT_NAME, CLIENT_ADDRESS))
+    is_other = typed.get(name) not in (None, request.name)
     following = set() if is_other else client_answers_of(case.type, before, person)
-    if CLIENT_ADDRESS in following & typed.keys() and details["address"] in (
+    if address in following & typed.keys() and details["address"] in (
         None,
         "",
         person.address,
     ):
-        details["address"] = with_answers(case.type, before, typed)[CLIENT_ADDRESS]
+        details["address"] = with_answers(case.type, before, typed)[address]
     row.addressee = person.model_copy(update={k: v for k, v in details.items() if v})
     following -= typed.keys()
     renamed = {k: v for k, v in as_client(case.type, row.addressee).items() if k in following}

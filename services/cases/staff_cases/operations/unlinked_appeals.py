@@ -31,7 +31,7 @@ def list_unlinked_appeals(_request: ListUnlinkedAppeals, work: Work) -> Unlinked
                 version_token=token_of(row),
                 appeal=CaseLink(case_id=row.id, number=row.number),
                 received_at=row.begun_at,
-                contested_number=row.form[paper_appeals.REFERENCE],
+                contested_number=row.by_role[paper_appeals.REFERENCE],
                 can_be_linked=decided is not None and contests(row, GuardedCase(work, decided)),
                 is_overturned=row.status == "closed",
             )

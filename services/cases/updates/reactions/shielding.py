@@ -7,7 +7,7 @@ from typing import Any
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.journal import ShieldingChanged
 from services.cases.domain.withheld import Withheld
-from services.cases.model.case_indexes import FITTER_FIELD, OWN_REFERENCE_FIELD
+from services.cases.model.case_indexes import FITTER, OWN_REFERENCE
 from services.cases.store import cases, documents, submissions
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentShielded, ShieldingLifted, TextWithheld
@@ -54,7 +54,11 @@ def _answers(case: LockedCase, sources: list[str]) -> tuple[dict[str, list[Any]]
     The fields by which a firm finds its job remain, and files are entries of their own.
     """
     kind = case.type
-    remaining = {kind.property_field, OWN_REFERENCE_FIELD, FITTER_FIELD, *kind.attachment_fields}
+    remaining = {
+        kind.property_field,
+        *map(kind.roles.name, (OWN_REFERENCE, FITTER)),
+        *kind.attachment_fields,
+    }
     answers: dict[str, list[Any]] = {}
     before: dict[str, Any] = {}
     client, by_person = False, bool(case.row.addressee or case.row.first_applicant)

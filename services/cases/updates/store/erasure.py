@@ -47,17 +47,17 @@ def _erase_prefilled(session: Session, person_id: str) -> None:
     fields = prefill().person
     own = select(Case).where(Case.submitted_at.is_(None), Case.contact_id == person_id)
 
-    def without_person(values: dict[str, Any], name: str) -> dict[str, Any]:
-        named = values.get(fields.name) == name
-        erased = {fields.name, fields.mobile} if named else set()
+    def without_person(values: dict[str, Any], draft: Case) -> dict[str, Any]:
+        name, mobile = map(draft.roles.name, (fields.name, fields.mobile))
+        erased = {name, mobile} if values.get(name) == draft.contact_name else set()
         return {key: value for key, value in values.items() if key not in erased}
 
     for draft in session.scalars(own.with_for_update(of=Case)).all():
-        draft.form = without_person(draft.form, draft.contact_name)
+        draft.form = without_person(draft.form, draft)
         case_type = case_types.get(session, draft.type, draft.type_version)
         draft.answers_text = case_type.free_text(draft.form)
         for change in drafts.list_changes(session, draft.id):
-            change.before = without_person(change.before, draft.contact_name)
+            change.before = without_person(change.before, draft)
     session.flush()
 
 

@@ -121,8 +121,15 @@ def following(event: life.CaseFollowed, language: Language) -> Words:
 def decision(event: decisions.DecisionEvent, language: Language) -> Words:
     """Return the decision's outcome and the appeal deadline."""
     until = event.appeal_until and show_deadline(event.appeal_until, language)
+    approval = event.permit.approval if event.permit else None
+    outcome = word(f"outcome.{event.outcome}", language)
+    if approval and approval.meaning == "statement":
+        outcome = word("outcome_statement", language)
+    elif approval and approval.valid_until:
+        day = show_date(approval.valid_until, language)
+        outcome = word("outcome_until", language, outcome=outcome, day=day)
     return {
-        "outcome": word(f"outcome.{event.outcome}", language),
+        "outcome": outcome,
         "appeal": word("appeal", language, until=until) if until else "",
     }
 

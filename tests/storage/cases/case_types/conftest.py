@@ -10,6 +10,7 @@ from httpx import AsyncClient
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations import publishing, rules, type_drafts
 from services.cases.contract.operations.case_rules import ListCaseRules
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.chassis.messages import Refusal, Request
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import ListedProfession, QualificationType, Trades
@@ -43,6 +44,7 @@ REQUESTS = (
     publishing.GetTypeSource,
     rules.GetRules,
     ListCaseRules,
+    ListCaseTypes,
 )
 
 

@@ -53,7 +53,7 @@ def test_every_type_reaches_its_zone_with_a_number_and_an_expected_answer(
     received = {event["type"]: event for event in driver.published("case_received")}
     assert set(received) == set(sent)
     pipes = {label["nb"]: output for label, output in received["PLUG"]["summary"]}
-    assert pipes["Plugger"] == "Vann, En tekst, 1. desember 2026, En tekst"
+    assert pipes["Plugger"] == "Vann, En tekst, Ble plugget: 1. desember 2026, En tekst"
 
 
 @pytest.mark.parametrize(

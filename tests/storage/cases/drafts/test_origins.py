@@ -51,8 +51,8 @@ def test_copy_of_a_meter_swap_clears_customer_meters_and_references(driver: Driv
         **dict.fromkeys(("owner_kind", "owner_name"), "customer"),
         **dict.fromkeys(("subscriber_is_owner", "subscriber_name"), "customer"),
         **dict.fromkeys(("old_meter_number", "old_meter_reading", "new_meter_number"), "meter"),
-        **dict.fromkeys(("handed_out_on", "fitted_on"), "meter"),
-        "own_reference": "this_job",
+        **dict.fromkeys(("own_reference", "fitted_on"), "this_job"),
+        "handed_out_on": "meter",
         "photos": "attachment",
     }
     assert set(copy.values).isdisjoint(each.field for each in copy.origin.dropped)

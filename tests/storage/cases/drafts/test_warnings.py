@@ -13,7 +13,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.forms import AnswerWarning
 from services.cases.meters.reports import select_reports
 from services.cases.model import Case
-from services.cases.model.case_indexes import METER_FIELDS
+from services.cases.model.case_indexes import METER_INDEXES
 from services.chassis.db.transaction import begin
 from tests.storage.cases.case_rules.test_acceptance import submit_scanned, switch
 from tests.storage.cases.complete_forms import PROPERTY
@@ -117,7 +117,7 @@ def test_planned_date_is_questioned_only_when_it_has_passed(driver: Driver) -> N
     assert warnings(driver, driver.draft(planned_start=day(0))) == []
 
 
-@pytest.mark.parametrize("field", METER_FIELDS)
+@pytest.mark.parametrize("field", METER_INDEXES)
 def test_look_up_seeks_the_number_in_its_index(driver: Driver, field: str) -> None:
     draft = driver.draft("VMAL", **swap())
     with begin(SYSTEM) as work:
@@ -126,7 +126,7 @@ def test_look_up_seeks_the_number_in_its_index(driver: Driver, field: str) -> No
         sql = query.compile(session.get_bind(), compile_kwargs={"literal_binds": True})
         session.execute(text("SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off"))
         plan = "\n".join(session.connection().exec_driver_sql(f"EXPLAIN {sql}").scalars())
-    assert f"ix_case_{field}" in plan
+    assert METER_INDEXES[field] in plan
     assert any("Index Cond" in line and field in line for line in plan.splitlines()), plan
 
 

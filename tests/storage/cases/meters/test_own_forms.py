@@ -15,7 +15,7 @@ from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER
 def publish(driver, **changes):
     """Publish the meter form without its shortcuts and rules, with changes to the named fields."""
     form = yaml.safe_load(driver.request(GetTypeSource(code="VMAL"), ADMINISTRATOR).source)
-    del form["quick"], form["rules"], form["work"]["reported_done"]
+    del form["quick"], form["rules"], form["decision"], form["work"]["reported_done"]
     for step in form["steps"]:
         step["fields"] = [each | changes.get(each["name"], {}) for each in step["fields"]]
     driver.request(PublishTypeVersion(source=yaml.safe_dump(form, sort_keys=False)), ADMINISTRATOR)
@@ -36,7 +36,7 @@ def test_a_form_that_asks_only_for_the_new_meter_is_billed(driver):
 
 
 def test_free_text_is_not_read_as_the_day_of_the_work(driver):
-    publish(driver, fitted_on={"type": "text"})
+    publish(driver, fitted_on={"type": "text", "role": ""})
     assert closed(driver, fitted_on="Kjellerveggen").meter_work.missing == ["done_on"]
 
 

@@ -80,7 +80,38 @@ def _rule(source: Source, **fields: Any) -> None:
     source["rules"] = [{"kind": "order", "fields": ["n", "g.length"], "says": TEXT, **fields}]
 
 
+def _means(*entries: dict[str, Any], **more: Any) -> Callable[[Source], object]:
+    return lambda source: source.update(approval=list(entries), **more)
+
+
+def _with_role(role: str, *kinds: str) -> Callable[[Source], object]:
+    fields = [DEPENDENT | {"name": f"f{at}", "type": x, "role": role} for at, x in enumerate(kinds)]
+    return lambda source: _fields(source).extend(fields)
+
+
+BUILD = {"means": "permit_to_build", "waits": True}
+LEADS = [{"value": "a", "label": TEXT, "leads_to": "TEST"}, {"value": "b", "label": TEXT}]
 SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [
+    ("approval_unreachable", "approval.1", _means(BUILD, BUILD | {"when": {"kind": ["a"]}})),
+    ("approval_waits", "approval.0", _means({"means": "work_done", "waits": True})),
+    ("approval_waits", "approval.0", _means({"means": "permit_to_build"})),
+    (
+        "approval_class",
+        "approval.0",
+        _means(BUILD, lifecycle="statement", **{"class": "statement"}),
+    ),
+    (
+        "approval_without_work",
+        "approval.0",
+        _means({"means": "statement"}, work={"orders": ["tapping"]}),
+    ),
+    ("no_earlier_field", "approval.0.when", _means(BUILD | {"when": {"nowhere": ["a"]}})),
+    ("rule_field", "approval.0.passed", _means(BUILD | {"passed": ["kind"]})),
+    ("rule_field", "decision.states", _means(decision={"states": ["nowhere"]})),
+    ("role_misplaced", "steps.work.fields.f0.role", _with_role("stop_fees", "text")),
+    ("role_alone", "steps.work.fields.f0.role", _with_role("old_meter_reading", "number")),
+    ("stands_twice", "steps.work.fields.f1.role", _with_role("done_on", "date", "date")),
+    ("leads_misplaced", "steps.work.fields.kind", lambda s: _fields(s)[1].update(choices=LEADS)),
     ("stands_twice", "steps", lambda s: _fields(s).append(copy.deepcopy(CHOICE))),
     ("stands_twice", "steps", lambda s: s["steps"].append({**s["steps"][0], "fields": []})),
     (

@@ -13,7 +13,7 @@ from services.cases.catalogue.comparison import changes, dropped
 from services.cases.catalogue.files import read_types
 
 SOURCE = next(source for source in read_types() if source["code"] == "PLUG")
-OLD = CaseType(SOURCE)
+OLD = CaseType({k: v for k, v in SOURCE.items() if k not in ("approval", "decision", "work")})
 TEXT = {"nb": "Nytt", "nn": "Nytt", "en": "New"}
 Source = dict[str, Any]
 
@@ -44,8 +44,12 @@ def _added(source: Source, **fields: Any) -> None:
     [
         (_added, "field_added", "fresh"),
         (lambda s: _added(s, required=True), "now_required", "fresh"),
-        (lambda s: _without(s, "meter_number"), "field_removed", "meter_number"),
-        (lambda s: _field(s, "meter_number").update(required=True), "now_required", "meter_number"),
+        (lambda s: _without(s, "meter_reading"), "field_removed", "meter_reading"),
+        (
+            lambda s: _field(s, "meter_reading").update(required=True),
+            "now_required",
+            "meter_reading",
+        ),
         (lambda s: _field(s, "stop_fees").pop("required"), "no_longer_required", "stop_fees"),
         (lambda s: _field(s, "plug_reason")["choices"].pop(), "choices_changed", "plug_reason"),
         (lambda s: _field(s, "plugs")["columns"].pop(), "choices_changed", "plugs"),
@@ -71,8 +75,8 @@ def test_each_kind_of_change_is_named(
 
 def test_a_moved_field_and_no_change_at_all() -> None:
     def move(source: Source) -> None:
-        field = _field(source, "meter_number")
-        _without(source, "meter_number")
+        field = _field(source, "meter_reading")
+        _without(source, "meter_reading")
         source["steps"][2]["fields"].append(field)
 
     assert [c.kind for c in changes(OLD, _changed(move))] == ["field_moved"]
@@ -86,10 +90,10 @@ def test_change_reports_the_old_and_new_values() -> None:
 
 def test_answers_that_no_longer_fit_are_dropped_and_others_kept() -> None:
     def change(source: Source) -> None:
-        _without(source, "meter_number")
+        _without(source, "meter_reading")
         choices = _field(source, "plug_reason")["choices"]
         choices[:] = [choice for choice in choices if choice["value"] != "demolition"]
 
-    values = {"meter_number": "12", "plug_reason": "demolition", "stop_fees": True}
-    assert dropped(OLD, _changed(change), values) == ["meter_number", "plug_reason"]
+    values = {"meter_reading": 12, "plug_reason": "demolition", "stop_fees": True}
+    assert dropped(OLD, _changed(change), values) == ["meter_reading", "plug_reason"]
     assert dropped(OLD, OLD, values) == []

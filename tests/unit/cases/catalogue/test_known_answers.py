@@ -12,7 +12,6 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
 from services.cases.catalogue.known_answers import about_firm, about_person, only_options
 from services.cases.catalogue.prefill import prefill
-from services.cases.catalogue.warnings import warning_rules
 from services.cases.contract.types.applicant import Applicant, Certificate
 from services.chassis.messages import Actor
 from services.identity.catalogue.trades import qualification_type
@@ -100,13 +99,14 @@ def test_no_customer_meter_or_reference_field_is_copied() -> None:
         "|meter_(number|reading)|_(case|reference|on)$"
     )
     listed = {name for names in prefill().not_copied.values() for name in names}
-    assert set(filter(specific.search, FIELDS)) <= listed
+    fields = (field for each in TYPES.values() for field in each.fields.values())
+    assert {x.role or x.name for x in fields if specific.search(x.name)} <= listed
 
 
 def test_data_files_name_existing_fields_and_certificates() -> None:
     rules = prefill()
     not_copied = [name for names in rules.not_copied.values() for name in names]
-    named = {*not_copied, *rules.promises, *rules.person.names, *warning_rules().planned_dates}
+    named = {*not_copied, *rules.promises, *rules.person.names}
     assert named <= FIELDS
     assert all(qualification_type(kind) for each in rules.proofs for kind in each.certificates)
 

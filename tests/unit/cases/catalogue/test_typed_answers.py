@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.receipt import answers_for_receipt, kind_of_work, technical_answers
+from services.cases.catalogue.receipt import answers_for_receipt, kind_of_work, stated_answers
 from services.cases.contract.errors import InvalidForm
 from tests.unit.cases.catalogue.test_answers import PLACE, RORM, SAN, TYPES
 
@@ -112,7 +112,7 @@ def test_a_draft_does_not_retain_unfinished_text_with_a_nul_character():
 
 def test_a_letter_states_the_specifications_and_the_owner_sees_only_the_kind_of_work():
     answers = {"work_kind": "repair", "pipe_services": ["water"], "description": "Lekk rør"}
-    assert len(technical_answers(RORM, answers)) == 2
+    assert len(stated_answers(RORM, answers)) == 2
     [line] = kind_of_work(RORM, answers).splitlines()
     assert "Reparasjon" in line
 

@@ -20,9 +20,7 @@ def _missing(**values: Any) -> set[str]:
 
 def test_choice_shows_and_requires_its_own_fields() -> None:
     assert "tank_emptied" not in _missing(work_kind="repair")
-    assert {"tank_emptied", "tank_handling", "photos", "adk1_number"} <= _missing(
-        work_kind="septic_tank"
-    )
+    assert {"tank_emptied", "tank_handling", "adk1_number"} <= _missing(work_kind="septic_tank")
     assert "pipe_services" in _missing(work_kind="repair")
     assert "pipe_services" not in _missing(work_kind="water_meter")
 
@@ -68,11 +66,7 @@ def test_json_schema_has_the_same_conditions() -> None:
     assert closure["if"]["properties"] == {"closes_public_line": {"enum": [True]}}
     assert closure["then"] == {"required": ["closure_description"]}
     photos = [rule for rule in schema["allOf"] if rule.get("then") == {"required": ["photos"]}]
-    assert photos[0]["if"]["properties"]["work_kind"]["enum"] == [
-        "septic_tank",
-        "plugging",
-        "water_meter",
-    ]
+    assert photos[0]["if"]["properties"]["work_kind"]["enum"] == ["water_meter"]
 
 
 def test_hidden_answer_does_not_reveal_dependent_fields() -> None:

@@ -39,6 +39,14 @@ field:
   fault_quick_scan: "The field {field} must have the type text and be listed under ask to be read from a barcode."
   fault_quick_scan_into: "The field {field} must be an attachment that accepts JPEG photos."
   fault_not_utf8: The text has the wrong encoding, so æ, ø and å are damaged. Save the file as UTF-8, and upload it again.
+  fault_role_misplaced: This role does not fit this type of answer, or does not exist.
+  fault_role_alone: A reading also needs a question about the meter's number.
+  fault_leads_misplaced: Only an option of a single-choice question can lead to a form, and it must be another form.
+  fault_unknown_type: The case type {name} does not exist.
+  fault_approval_unreachable: This meaning is never used, because an earlier one applies to the same answers.
+  fault_approval_waits: The applicant must wait for the answer to an application for a permit, but not for a statement or when the work is done.
+  fault_approval_class: A case type of this class cannot have this meaning.
+  fault_approval_without_work: The case type has orders or final documentation, but no approval leads to work.
   fault_repeated_key: The key {name} occurs twice at the same level. Is a dash missing before a new field?
   fault_impossible_date: The date or time {name} does not exist.
 change:

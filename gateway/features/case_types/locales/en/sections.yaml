@@ -1,5 +1,5 @@
 type_sections:
-  title: Checks, one page and work
+  title: Checks, approval and work
   none: Not chosen
   never: Never
   position: Question {number}
@@ -7,7 +7,16 @@ type_sections:
   applies_if: Applies when “{question}” is {answers}
   save_and_stay: Save and continue here
   removes_work: Final documentation, obligations and work reported as done are removed too.
+  is_answered: "{name} (answered)"
+  meaning:
+    statement: A statement
+    permit_to_build: A permit to build
+    permit_for_period: A permit for a period
+    registration: A registration of what exists
+    work_done: An answer to work already done
   name:
+    approval: What an approval means
+    decision: Answers in the letter
     rules: Checks of the answers
     quick: The one-page form
     work: Work after approval
@@ -15,6 +24,8 @@ type_sections:
     duties: Obligations
     reported_done: Work reported as done
   help:
+    approval: Governs the receipt, deadlines and letters. The first that fits applies. If none does, it is a permit to build that the work must wait for.
+    decision: Unless you choose, the decision, acceptance or statement lists numbers, choices and tables.
     rules: Stop the submission when answers do not agree.
     quick: A short version for the most common use. It also works offline.
     work: What the firm can order, and the deadline for documentation.
@@ -22,10 +33,14 @@ type_sections:
     duties: Requirements that continue after the case has ended.
     reported_done: A notice with these answers closes when it is accepted.
   entry:
+    decision: Chosen answers
     work: Orders, deadline and urgent work
     documentation: Your own item
     duties: Your own obligation
   rule:
+    waited: The date is at least a number of days ago
+    recent: The date is at most a number of days ago
+    at_most: The number is not above a limit
     order: Numbers or dates do not decrease
     within: The second date is at most a number of days after the first
     past: Dates are not in the future
@@ -33,9 +48,18 @@ type_sections:
     any_of: At least one of the questions is answered
     equal: The answers are the same
   term:
+    limit: Limit
+    warns: Is it only a warning, which the firm can confirm?
+    means: The approval is
+    waits: Must the applicant wait for the answer?
+    note: A sentence for the receipt, the case page and the letter
+    passed: Applies only if these dates had passed at submission
+    states: Answers that the letter lists
+    unless: Exception
+    orders_unless: Exceptions to what can be ordered
     fields: Answers to check
     total: The question with the total
-    days: Most days
+    days: Number of days
     says: Error message to the firm
     said_at: Show the error at
     when: When does it apply?

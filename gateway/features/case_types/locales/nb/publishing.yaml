@@ -39,6 +39,14 @@ field:
   fault_quick_scan: "Feltet {field} må være av typen text og stå under ask for å kunne leses fra en strekkode."
   fault_quick_scan_into: "Feltet {field} må være et vedlegg som tar imot JPEG-bilder."
   fault_not_utf8: Teksten har feil tegnsett, så æ, ø og å er ødelagt. Lagre filen som UTF-8, og last den opp på nytt.
+  fault_role_misplaced: Denne bruken passer ikke til denne typen svar, eller finnes ikke.
+  fault_role_alone: En avlesning trenger også et spørsmål om nummeret på måleren.
+  fault_leads_misplaced: Bare et alternativ i et spørsmål med ett valg kan føre til et skjema, og det må være et annet skjema.
+  fault_unknown_type: Sakstypen {name} finnes ikke.
+  fault_approval_unreachable: Denne betydningen brukes aldri, fordi en tidligere gjelder for de samme svarene.
+  fault_approval_waits: Søkeren må vente på svar på en søknad om tillatelse, men ikke på en uttalelse eller når arbeidet er gjort.
+  fault_approval_class: En sakstype av denne arten kan ikke ha denne betydningen.
+  fault_approval_without_work: Sakstypen har bestillinger eller sluttdokumentasjon, men ingen godkjenning fører til arbeid.
   fault_repeated_key: Nøkkelen {name} står to ganger på samme nivå. Mangler det en bindestrek foran et nytt felt?
   fault_impossible_date: Datoen eller tidspunktet {name} finnes ikke.
 change:

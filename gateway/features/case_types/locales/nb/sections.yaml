@@ -1,5 +1,5 @@
 type_sections:
-  title: Kontroller, én side og arbeid
+  title: Kontroller, godkjenning og arbeid
   none: Ikke valgt
   never: Aldri
   position: Spørsmål {number}
@@ -7,7 +7,16 @@ type_sections:
   applies_if: Gjelder når «{question}» er {answers}
   save_and_stay: Lagre og fortsett her
   removes_work: Sluttdokumentasjon, plikter og arbeid som meldes ferdig, fjernes også.
+  is_answered: "{name} (besvart)"
+  meaning:
+    statement: En uttalelse
+    permit_to_build: En tillatelse til å bygge
+    permit_for_period: En tillatelse for en periode
+    registration: En registrering av noe som finnes
+    work_done: Svar på arbeid som alt er gjort
   name:
+    approval: Hva en godkjenning betyr
+    decision: Svar som står i brevet
     rules: Kontroller av svarene
     quick: Skjemaet på én side
     work: Arbeid etter godkjenning
@@ -15,6 +24,8 @@ type_sections:
     duties: Plikter
     reported_done: Arbeid som meldes ferdig
   help:
+    approval: Styrer kvittering, frister og brev. Den første som passer, gjelder. Passer ingen, er det en tillatelse til å bygge som arbeidet må vente på.
+    decision: Uten eget valg viser vedtaket, svaret eller uttalelsen tall, alternativer og tabeller.
     rules: Stopper innsendingen når svarene ikke stemmer med hverandre.
     quick: En kortversjon for den vanligste bruken. Den virker også uten dekning.
     work: Hva foretaket kan bestille, og fristen for dokumentasjon.
@@ -22,10 +33,14 @@ type_sections:
     duties: Krav som løper videre etter at saken er avsluttet.
     reported_done: En melding med disse svarene avsluttes når den godtas.
   entry:
+    decision: Valgte svar
     work: Bestillinger, frist og hastearbeid
     documentation: Eget krav
     duties: Egen plikt
   rule:
+    waited: Datoen er minst et antall dager tilbake
+    recent: Datoen er høyst et antall dager tilbake
+    at_most: Tallet er ikke over en grense
     order: Tall eller datoer kommer i stigende rekkefølge
     within: Den andre datoen er høyst et antall dager etter den første
     past: Datoer er ikke fram i tid
@@ -33,9 +48,18 @@ type_sections:
     any_of: Minst ett av spørsmålene er besvart
     equal: Svarene er like
   term:
+    limit: Grense
+    warns: Skal det bare være en advarsel, som foretaket kan bekrefte?
+    means: Godkjenningen er
+    waits: Må søkeren vente på svaret?
+    note: Egen setning i kvitteringen, på saken og i brevet
+    passed: Gjelder bare når disse datoene var passert ved innsendingen
+    states: Svar som brevet lister opp
+    unless: Unntak
+    orders_unless: Unntak fra det som kan bestilles
     fields: Svar som kontrolleres
     total: Spørsmålet med summen
-    days: Høyst antall dager
+    days: Antall dager
     says: Feilmelding til foretaket
     said_at: Vis feilmeldingen ved
     when: Når gjelder det?

@@ -39,6 +39,14 @@ field:
   fault_quick_scan: "Feltet {field} må vere av typen text og stå under ask for å kunne lesast frå ein strekkode."
   fault_quick_scan_into: "Feltet {field} må vere eit vedlegg som tek imot JPEG-bilete."
   fault_not_utf8: Teksten har feil teiknsett, så æ, ø og å er øydelagde. Lagre fila som UTF-8, og last henne opp på nytt.
+  fault_role_misplaced: Denne bruken passar ikkje til denne typen svar, eller finst ikkje.
+  fault_role_alone: Ei avlesing treng også eit spørsmål om nummeret på målaren.
+  fault_leads_misplaced: Berre eit alternativ i eit spørsmål med eitt val kan føre til eit skjema, og det må vere eit anna skjema.
+  fault_unknown_type: Sakstypen {name} finst ikkje.
+  fault_approval_unreachable: Denne tydinga blir aldri brukt, fordi ei tidlegare gjeld for dei same svara.
+  fault_approval_waits: Søkjaren må vente på svar på ein søknad om løyve, men ikkje på ei fråsegn eller når arbeidet er gjort.
+  fault_approval_class: Ein sakstype av denne arten kan ikkje ha denne tydinga.
+  fault_approval_without_work: Sakstypen har bestillingar eller sluttdokumentasjon, men inga godkjenning fører til arbeid.
   fault_repeated_key: Nøkkelen {name} står to gonger på same nivå. Manglar det ein bindestrek framfor eit nytt felt?
   fault_impossible_date: Datoen eller tidspunktet {name} finst ikkje.
 change:

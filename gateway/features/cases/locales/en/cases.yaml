@@ -104,7 +104,7 @@ case:
   overdue: Overdue.
   expected: Response by {day}
   expected_late: We are late. You should have had a response by {day}.
-  expected_long: You will get a response by {day}.
+  expected_long: We expect to respond by {day}.
   answer: Expected response
   answer_by: "Reply deadline: {day}."
   firm_answers_by: "The applicant's deadline: {day}."
@@ -199,6 +199,7 @@ severity_of:
   major: Major deficiency
   major_help: The processing time restarts when the reply arrives
 decision:
+  given_by: Statement given by {name} on {day}
   conditions_when: One condition per line. The applicant must document each one. Required when the outcome is “Approved with conditions”.
   undocumented: Conditions that need no documentation
   undocumented_help: "Things the utility does itself, or that the firm only has to comply with. For example: The utility shuts off the water."
@@ -273,6 +274,7 @@ property:
   remove: Remove property
   line: gnr. {gnr} bnr. {bnr}
 wizard:
+  other_forms: "These have their own form:"
   steps: Steps
   step_of: Step {at} of {of}
   all_steps: Show all steps
@@ -305,7 +307,7 @@ receipt:
   next: What happens next
   mail: We will email you the receipt. It is also saved as a PDF on the case.
   inspected: We check that the attachments can be opened and are the right file type. We will notify you if any are rejected.
-  expected: You will get a response by {day}.
+  expected: We expect to respond by {day}.
   handled: A caseworker at {utility} will process the case.
   told: If we need more from you, we will notify you.
   to_case: Go to the case

@@ -109,8 +109,6 @@ life:
   reopen_words: The case will be processed again. The reasons appear in the history.
   reopen_by_approver: An approver can reopen the case.
   reopen_closed_words: The case returns to the status it had before it was closed. The reasons appear in the history.
-  start_words: Once work has started, the approval does not lapse.
-  start_now: Yes, work has started
   again: New application based on this one
   more: Add more to the case
   more_text: What do you want to add?

@@ -4,6 +4,7 @@ field:
   meter_fitted: "Meter {value} has already been reported as fitted. Check the number."
   meter_removed: "Meter {value} has already been reported as removed. Check the number."
   meter_same: "The old and the new meter have the same number. Check the numbers."
+  unusual: The answer is unusual. Check that it is right.
   flat_in_house: The address has flat {value}, but the building is given as a detached house. Choose the right kind of building.
   planned_date_passed: "The date has passed. Check the day and the year."
   meter_in_doubt: The meter details need checking. The warnings on the case say why.

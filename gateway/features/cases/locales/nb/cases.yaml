@@ -104,7 +104,7 @@ case:
   overdue: Over fristen.
   expected: Svar senest {day}
   expected_late: Vi er forsinket. Dere skulle hatt svar innen {day}.
-  expected_long: Dere får svar senest {day}.
+  expected_long: Vi regner med å svare innen {day}.
   answer: Forventet svar
   answer_by: 'Svarfrist: {day}.'
   firm_answers_by: "Søkerens frist: {day}."
@@ -199,6 +199,7 @@ severity_of:
   major: Vesentlig mangel
   major_help: Saksbehandlingstiden begynner på nytt når svaret kommer
 decision:
+  given_by: Uttalelse gitt av {name} {day}
   conditions_when: Ett vilkår på hver linje. Søkeren må dokumentere hvert av dem. Trengs når utfallet er «Godkjent med vilkår».
   undocumented: Vilkår som ikke skal dokumenteres
   undocumented_help: 'Det dere gjør selv, eller som bare skal følges. For eksempel: Vannverket stenger vannet.'
@@ -273,6 +274,7 @@ property:
   remove: Fjern eiendommen
   line: gnr. {gnr} bnr. {bnr}
 wizard:
+  other_forms: "Disse har et eget skjema:"
   steps: Steg i utfyllingen
   step_of: Steg {at} av {of}
   all_steps: Vis alle steg
@@ -305,7 +307,7 @@ receipt:
   next: Hva skjer nå?
   mail: Kvitteringen kommer på e-post og ligger som PDF i saken.
   inspected: Vi kontrollerer at vedleggene kan åpnes og har riktig filtype. Blir et avvist, får dere beskjed.
-  expected: Dere får svar senest {day}.
+  expected: Vi regner med å svare innen {day}.
   handled: En saksbehandler hos {utility} tar saken.
   told: Trenger vi mer fra dere, får dere beskjed.
   to_case: Gå til saken

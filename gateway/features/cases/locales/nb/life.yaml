@@ -109,8 +109,6 @@ life:
   reopen_words: Saken behandles på nytt. Begrunnelsen står i historikken.
   reopen_by_approver: En godkjenner kan åpne saken igjen.
   reopen_closed_words: Saken blir som den var før den ble avsluttet. Begrunnelsen står i historikken.
-  start_words: Er arbeidet i gang, faller ikke godkjenningen bort.
-  start_now: Ja, arbeidet er i gang
   again: Ny søknad basert på denne
   more: Send mer til saken
   more_text: Hva vil dere legge til?

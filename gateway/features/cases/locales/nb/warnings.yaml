@@ -4,6 +4,7 @@ field:
   meter_fitted: "Måler {value} er allerede meldt montert. Sjekk nummeret."
   meter_removed: "Måler {value} er allerede meldt tatt ned. Sjekk nummeret."
   meter_same: "Gammel og ny måler har samme nummer. Sjekk numrene."
+  unusual: Svaret er uvanlig. Sjekk at det er riktig.
   flat_in_house: Adressen har leilighet {value}, men bygget er oppgitt som enebolig. Velg riktig bygningstype.
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: Opplysningene om måleren må sjekkes. Merknadene på saken viser hvorfor.

@@ -104,7 +104,7 @@ case:
   overdue: Over fristen.
   expected: Svar seinast {day}
   expected_late: Vi er forseinka. De skulle hatt svar innan {day}.
-  expected_long: De får svar seinast {day}.
+  expected_long: Vi reknar med å svare innan {day}.
   answer: Forventa svar
   answer_by: 'Svarfrist: {day}.'
   firm_answers_by: "Fristen til søkjaren: {day}."
@@ -199,6 +199,7 @@ severity_of:
   major: Vesentleg mangel
   major_help: Saksbehandlingstida byrjar på nytt når svaret kjem
 decision:
+  given_by: Fråsegn gitt av {name} {day}
   conditions_when: Eitt vilkår på kvar linje. Søkjaren må dokumentere kvart av dei. Trengst når utfallet er «Godkjent med vilkår».
   undocumented: Vilkår som ikkje skal dokumenterast
   undocumented_help: 'Det de gjer sjølve, eller som berre skal følgjast. Til dømes: Vassverket stengjer vatnet.'
@@ -273,6 +274,7 @@ property:
   remove: Fjern eigedomen
   line: gnr. {gnr} bnr. {bnr}
 wizard:
+  other_forms: "Desse har eit eige skjema:"
   steps: Steg i utfyllinga
   step_of: Steg {at} av {of}
   all_steps: Vis alle steg
@@ -305,7 +307,7 @@ receipt:
   next: Kva skjer no?
   mail: Kvitteringa kjem på e-post og ligg som PDF i saka.
   inspected: Vi kontrollerer at vedlegga kan opnast og har rett filtype. Blir eitt avvist, får de beskjed.
-  expected: De får svar seinast {day}.
+  expected: Vi reknar med å svare innan {day}.
   handled: Ein saksbehandlar hos {utility} tek saka.
   told: Treng vi meir frå dykk, får de beskjed.
   to_case: Gå til saka

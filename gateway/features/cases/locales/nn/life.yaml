@@ -109,8 +109,6 @@ life:
   reopen_words: Saka blir handsama på nytt. Grunngjevinga står i historikken.
   reopen_by_approver: Ein godkjennar kan opne saka igjen.
   reopen_closed_words: Saka blir som ho var før ho vart avslutta. Grunngjevinga står i historikken.
-  start_words: Er arbeidet i gang, fell ikkje godkjenninga bort.
-  start_now: Ja, arbeidet er i gang
   again: Ny søknad basert på denne
   more: Send meir til saka
   more_text: Kva vil de leggje til?

@@ -4,6 +4,7 @@ field:
   meter_fitted: "Målar {value} er alt meld montert. Sjekk nummeret."
   meter_removed: "Målar {value} er alt meld teken ned. Sjekk nummeret."
   meter_same: "Gammal og ny målar har same nummer. Sjekk numra."
+  unusual: Svaret er uvanleg. Sjekk at det er rett.
   flat_in_house: Adressa har leilegheit {value}, men bygget er oppgitt som einebustad. Vel rett bygningstype.
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: Opplysningane om målaren må sjekkast. Merknadene på saka viser kvifor.

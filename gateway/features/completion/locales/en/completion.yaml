@@ -124,6 +124,7 @@ trail:
     order_routed: Order moved to another zone
     order_rules_set: Ordering rules changed
 sent_message:
+  notice_accepted_after_work: Notice of work done accepted, documentation outstanding
   notice_closed: Notice of finished work accepted
   documentation_kept: Documentation to keep
   order_called_off: Order cancelled

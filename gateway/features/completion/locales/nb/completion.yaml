@@ -124,6 +124,7 @@ trail:
     order_routed: Bestilling gått til en annen sone
     order_rules_set: Regler for bestilling endret
 sent_message:
+  notice_accepted_after_work: Melding om utført arbeid tatt til etterretning, dokumentasjon gjenstår
   notice_closed: Melding om ferdig arbeid tatt til etterretning
   documentation_kept: Dokumentasjon å ta vare på
   order_called_off: Bestilling avlyst

@@ -124,6 +124,7 @@ trail:
     order_routed: Bestilling gått til ei anna sone
     order_rules_set: Reglar for bestilling endra
 sent_message:
+  notice_accepted_after_work: Melding om utført arbeid teken til etterretning, dokumentasjon står att
   notice_closed: Melding om ferdig arbeid teken til etterretning
   documentation_kept: Dokumentasjon å ta vare på
   order_called_off: Bestilling avlyst

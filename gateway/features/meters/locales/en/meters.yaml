@@ -74,6 +74,7 @@ meters:
     swap: Replacement
     fitting: New meter
     removal: Removal
+    fee_stop: Fee stop
     reversal: REVERSE an earlier line
   billing:
     kind: Line
@@ -90,6 +91,7 @@ meters:
     new_number: New meter
     new_reading: Reading when fitted
     size: Size
+    stops_fees: Stop the fees
     swap_id: Line id
     reverses: Reverses line
   outcome:

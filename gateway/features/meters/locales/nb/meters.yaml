@@ -74,6 +74,7 @@ meters:
     swap: Bytte
     fitting: Ny måler
     removal: Nedtak
+    fee_stop: Gebyrstopp
     reversal: TILBAKEFØR tidligere linje
   billing:
     kind: Linje
@@ -90,6 +91,7 @@ meters:
     new_number: Ny måler
     new_reading: Stand ved montering
     size: Størrelse
+    stops_fees: Stopp gebyrene
     swap_id: Linjens id
     reverses: Angrer linjen
   outcome:

@@ -74,6 +74,7 @@ meters:
     swap: Byte
     fitting: Ny målar
     removal: Nedtaking
+    fee_stop: Gebyrstopp
     reversal: TILBAKEFØR tidlegare linje
   billing:
     kind: Linje
@@ -90,6 +91,7 @@ meters:
     new_number: Ny målar
     new_reading: Stand ved montering
     size: Storleik
+    stops_fees: Stopp gebyra
     swap_id: Id for linja
     reverses: Angrar linja
   outcome:

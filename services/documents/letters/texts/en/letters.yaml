@@ -23,6 +23,9 @@ receipt:
   title: Receipt for your case
   received: "We received the case on {received}. It is registered with case number {number}."
   expected: We expect to reply by {day}. If anything is missing we will let you know, and any time spent waiting for your reply will be added.
+  wait: This receipt is not a permit. Wait until you have received our response.
+  may_start: You may start the work without waiting for our response. Work on the public network can only be ordered once we have responded.
+  work_done: The case concerns work that has already been done. This receipt is not an approval of the work.
   not_permission: This receipt is not a permit. You must not start work until you have received our response.
   next_heading: What happens next
   next: Your case will be assigned to a caseworker. We will send you updates. You can track the case and submit more documents in the contractor portal at any time.
@@ -93,6 +96,11 @@ decision:
   appeal_rights: You have the right to see the case documents (Public Administration Act, sections 18 and 19). You may also ask for the decision not to be implemented until the appeal has been decided (section 42). Contact us if you need guidance.
   work_heading: What is approved
   next_heading: What happens now?
+  meaning:
+    statement: This is a statement. It does not allow you to start work.
+    registration: The approval covers what already exists. You do not report a start or a completion.
+  valid_until: The permit is valid up to and including {day}. If you need it for longer, you must apply again.
+  documentation_now: 'You must deliver:'
   start_by: The work must start by {day}, or the approval lapses.
   documentation: "When the work is complete, you must deliver:"
   document_conditions: "Evidence of compliance with condition {numbers}"
@@ -112,6 +120,8 @@ acceptance:
   filename: Reply to notice
   title: Your notice has been accepted
   outcome: We have accepted your notice.
+  work_heading: What you have notified
+  after_work: The work has already been done. Deliver the documentation and report the work as complete, so that we can close the case.
   automatic_heading: The notice was processed automatically
   automatic: "The answers in the notice meet the rule “{rule}”, version {version}. No caseworker has assessed the notice."
   review: If anything is wrong, or you want a caseworker to look at the notice, write to us on the case in the portal.
@@ -121,6 +131,7 @@ acceptance:
   done: "You reported that the work was completed on {day}. The attachments to the notice count as its documentation, and the case is closed."
   duty: "Still to do: {duty}. Due by {day}."
 statement:
+  work_heading: What the statement concerns
   filename: Preliminary statement
   title: Preliminary statement
   intro: You have asked for a preliminary statement. This is our answer.

@@ -23,6 +23,9 @@ receipt:
   title: Kvittering på mottatt sak
   received: "Vi mottok saken {received}. Den er registrert med saksnummer {number}."
   expected: "Vi regner med å svare innen {day}. Mangler det noe, får dere beskjed, og tiden vi venter på svar, kommer i tillegg."
+  wait: Kvitteringen er ikke en tillatelse. Vent til dere har fått svar på saken.
+  may_start: Dere kan starte arbeidet uten å vente på svar. Arbeid på det offentlige nettet kan først bestilles når vi har svart.
+  work_done: Saken gjelder arbeid som alt er gjort. Kvitteringen er ikke en godkjenning av arbeidet.
   not_permission: Kvitteringen er ikke en tillatelse. Arbeidet kan ikke starte før dere har fått svar på saken.
   next_heading: Hva skjer nå?
   next: Saken går til en saksbehandler. Dere får beskjed når noe skjer, og kan når som helst følge saken og ettersende dokumenter i Entreprenørportalen.
@@ -93,6 +96,11 @@ decision:
   appeal_rights: Dere har rett til å se dokumentene i saken (forvaltningsloven §§ 18 og 19), og kan be om at vedtaket ikke blir gjennomført før klagen er avgjort (§ 42). Vi veileder dere gjerne.
   work_heading: Dette er godkjent
   next_heading: Hva skjer nå?
+  meaning:
+    statement: Dette er en uttalelse. Den gir ikke rett til å starte arbeid.
+    registration: Godkjenningen gjelder det som alt finnes. Dere skal ikke melde oppstart eller ferdig arbeid.
+  valid_until: Tillatelsen gjelder til og med {day}. Trenger dere den lenger, må dere søke på nytt.
+  documentation_now: 'Dere skal levere:'
   start_by: Arbeidet må starte senest {day}. Ellers faller godkjenningen bort.
   documentation: "Når arbeidet er ferdig, skal dere levere:"
   document_conditions: "Dokumentasjon på at vilkår {numbers} er fulgt"
@@ -112,6 +120,8 @@ acceptance:
   filename: Svar på melding
   title: Meldingen er tatt til etterretning
   outcome: Vi har tatt meldingen til etterretning.
+  work_heading: Dette er meldt
+  after_work: Arbeidet er alt gjort. Lever dokumentasjonen, og meld arbeidet ferdig, så kan vi avslutte saken.
   automatic_heading: Meldingen ble behandlet automatisk
   automatic: "Svarene i meldingen oppfyller regelen «{rule}», utgave {version}. Ingen saksbehandler har vurdert meldingen."
   review: Er noe feil, eller vil dere at en saksbehandler skal se på meldingen, skriver dere til oss på saken i Entreprenørportalen.
@@ -121,6 +131,7 @@ acceptance:
   done: "Dere har meldt at arbeidet var ferdig {day}. Vedleggene i meldingen gjelder som dokumentasjon, og saken er avsluttet."
   duty: "Dette gjenstår: {duty}. Fristen er {day}."
 statement:
+  work_heading: Dette gjelder uttalelsen
   filename: Forhåndsuttalelse
   title: Forhåndsuttalelse
   intro: Dere har bedt om en forhåndsuttalelse. Her er svaret vårt.

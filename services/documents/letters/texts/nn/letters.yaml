@@ -23,6 +23,9 @@ receipt:
   title: Kvittering på motteken sak
   received: "Vi fekk saka {received}. Ho er registrert med saksnummer {number}."
   expected: "Vi reknar med å svare innan {day}. Manglar det noko, får de melding, og tida vi ventar på svar, kjem i tillegg."
+  wait: Kvitteringa er ikkje eit løyve. Vent til de har fått svar på saka.
+  may_start: De kan starte arbeidet utan å vente på svar. Arbeid på det offentlege nettet kan først bestillast når vi har svart.
+  work_done: Saka gjeld arbeid som alt er gjort. Kvitteringa er ikkje ei godkjenning av arbeidet.
   not_permission: Kvitteringa er ikkje eit løyve. Arbeidet kan ikkje starte før de har fått svar på saka.
   next_heading: Kva skjer no?
   next: Saka går til ein saksbehandlar. De får melding når noko skjer, og kan når som helst følgje saka og ettersende dokument i Entreprenørportalen.
@@ -93,6 +96,11 @@ decision:
   appeal_rights: De har rett til å sjå dokumenta i saka (forvaltningslova §§ 18 og 19), og kan be om at vedtaket ikkje blir gjennomført før klaga er avgjord (§ 42). Vi rettleier dykk gjerne.
   work_heading: Dette er godkjent
   next_heading: Kva skjer no?
+  meaning:
+    statement: Dette er ei fråsegn. Ho gir ikkje rett til å starte arbeid.
+    registration: Godkjenninga gjeld det som alt finst. De skal ikkje melde oppstart eller ferdig arbeid.
+  valid_until: Løyvet gjeld til og med {day}. Treng de det lenger, må de søkje på nytt.
+  documentation_now: 'De skal levere:'
   start_by: Arbeidet må starte seinast {day}. Elles fell godkjenninga bort.
   documentation: "Når arbeidet er ferdig, skal de levere:"
   document_conditions: "Dokumentasjon på at vilkår {numbers} er følgt"
@@ -112,6 +120,8 @@ acceptance:
   filename: Svar på melding
   title: Meldinga er teken til etterretning
   outcome: Vi har teke meldinga til etterretning.
+  work_heading: Dette er meldt
+  after_work: Arbeidet er alt gjort. Lever dokumentasjonen, og meld arbeidet ferdig, så kan vi avslutte saka.
   automatic_heading: Meldinga vart behandla automatisk
   automatic: "Svara i meldinga oppfyller regelen «{rule}», utgåve {version}. Ingen saksbehandlar har vurdert meldinga."
   review: Er noko feil, eller vil de at ein saksbehandlar skal sjå på meldinga, skriv de til oss på saka i Entreprenørportalen.
@@ -121,6 +131,7 @@ acceptance:
   done: "De har meldt at arbeidet var ferdig {day}. Vedlegga i meldinga gjeld som dokumentasjon, og saka er avslutta."
   duty: "Dette står att: {duty}. Fristen er {day}."
 statement:
+  work_heading: Dette gjeld fråsegna
   filename: Førehandsfråsegn
   title: Førehandsfråsegn
   intro: De har bede om ei førehandsfråsegn. Her er svaret vårt.

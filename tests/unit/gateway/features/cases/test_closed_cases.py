@@ -104,7 +104,7 @@ async def test_the_firms_reference_can_be_changed_until_the_case_ends(
 ):
     show_case(
         bus,
-        fields=[FieldView(name="own_reference", type="text", label=WORDS)],
+        fields=[FieldView(name="own_reference", role="own_reference", type="text", label=WORDS)],
         status=status,
         standing="applicant",
     )

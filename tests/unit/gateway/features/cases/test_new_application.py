@@ -48,6 +48,8 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
             **case,
             "decision": None,
             "appeal": None,
+            "approval": None,
+            "meaning": None,
             "order_kinds": [],
             "orders_first": [],
             "checklist": {"items": []},

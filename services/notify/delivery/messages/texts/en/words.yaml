@@ -12,6 +12,8 @@ outcome:
   approved_with_conditions: approved with conditions
   refused: refused
   dismissed: dismissed
+outcome_statement: statement given, not a permit to start
+outcome_until: "{outcome} until {day}"
 appeal: You may appeal the decision {until}.
 expected:
   by: We expect to have processed the case by {day}.

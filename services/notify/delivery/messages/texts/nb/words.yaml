@@ -12,6 +12,8 @@ outcome:
   approved_with_conditions: godkjent med vilkår
   refused: avslått
   dismissed: avvist
+outcome_statement: uttalelse gitt, ikke tillatelse til å starte
+outcome_until: "{outcome} til og med {day}"
 appeal: Dere kan klage på vedtaket {until}.
 expected:
   by: Vi regner med å ha behandlet saken innen {day}.

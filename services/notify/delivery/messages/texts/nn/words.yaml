@@ -12,6 +12,8 @@ outcome:
   approved_with_conditions: godkjent med vilkår
   refused: avslått
   dismissed: avvist
+outcome_statement: fråsegn gitt, ikkje løyve til å starte
+outcome_until: "{outcome} til og med {day}"
 appeal: De kan klage på vedtaket {until}.
 expected:
   by: Vi reknar med å ha behandla saka innan {day}.

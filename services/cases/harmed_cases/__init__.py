@@ -1,0 +1,1 @@
+"""The cases that earlier versions of the included case types handled wrongly."""

@@ -19,7 +19,7 @@ UNFINISHED = text(
 
 def field_of(role: str) -> str:
     """Return SQL for the name of the form field that has a role; see `Case.role_fields`."""
-    return f"COALESCE(role_fields ->> '{role}', '{role}')"
+    return f"COALESCE((role_fields ->> '{role}'), '{role}')"
 
 
 def answer_to(role: str) -> str:

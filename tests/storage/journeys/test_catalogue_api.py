@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from typing import Any
 
@@ -17,9 +18,8 @@ def _code() -> str:
 
 def _next(text: str, version: int) -> str:
     """Return the definition with a new version number and one field renamed."""
-    return text.replace("version: 1001", f"version: {version}").replace(
-        "name: alternative", "name: instead"
-    )
+    renamed = re.sub(r"(name:|-) alternative\b", r"\1 instead", text)
+    return renamed.replace("version: 1001", f"version: {version}")
 
 
 def test_a_type_is_checked_published_drafted_and_renewed(

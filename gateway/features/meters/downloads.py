@@ -18,9 +18,9 @@ from services.chassis.i18n import Language
 SWAP_COLUMNS = (
     *("swap_id", "reverses", "case_number", "done_on", "kommunenr", "gnr", "bnr", "fnr", "snr"),
     *("address", "old_number", "old_reading", "new_number", "new_reading", "size", "kind"),
-    "stops_fees",
+    *("stops_fees", "use"),
 )
-WORKBOOK_COLUMNS = ("kind", *SWAP_COLUMNS[2:-2], *SWAP_COLUMNS[:2], "stops_fees")
+WORKBOOK_COLUMNS = ("kind", *SWAP_COLUMNS[2:-3], *SWAP_COLUMNS[:2], *SWAP_COLUMNS[-2:])
 CSV_KINDS = {"reversal": "angret", "fee_stop": "gebyrstopp"}
 REGISTER_HEADER = (
     *("Målernummer", "Adresse", "Kommunenr", "Gnr/bnr", "Fnr", "Snr"),

@@ -14,6 +14,8 @@ from services.cases.contract.types.approvals import WITHOUT_WORK, ApprovalTerms
 from services.cases.contract.types.publishing import Fault
 
 _NEEDED_ROLES = {"old_meter_reading": "old_meter_number", "new_meter_reading": "new_meter_number"}
+_BILLED_ROLES = ("old_meter_number", "new_meter_number", "stop_fees")
+"""These reach billing when the case closes, which an application without `work` never does."""
 
 
 def faults(definition: CaseTypeDefinition, source: Any) -> list[Fault]:
@@ -79,3 +81,7 @@ def _roles(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
                 yield fault("stands_twice", source, path, name=field.role)
             if field.role in _NEEDED_ROLES and _NEEDED_ROLES[field.role] not in assigned:
                 yield fault("role_alone", source, path)
+            if field.role in _BILLED_ROLES and not (
+                definition.work or definition.lifecycle == "notice"
+            ):
+                yield fault("role_without_work", source, path)

@@ -38,16 +38,15 @@ digging_permit:
 meter_fitted:
   label: {nb: Måleren monteres, nn: Målaren blir montert, en: The meter is fitted}
   help:
-    nb: Skriv målernummeret og når måleren ble montert. Blir den ikke montert innen fristen, må den leveres tilbake.
-    nn: Skriv målarnummeret og når målaren vart montert. Blir han ikkje montert innan fristen, må han leverast tilbake.
-    en: Write the meter's number and when it was fitted. A meter that is not fitted in time must be returned.
+    nb: Oppgi målernummeret på saken, og meld arbeidet ferdig. Blir måleren ikke montert innen fristen, må den leveres tilbake.
+    nn: Oppgi målarnummeret på saka, og meld arbeidet ferdig. Blir målaren ikkje montert innan fristen, må han leverast tilbake.
+    en: Give the meter's number on the case, and report the work complete. A meter that is not fitted in time must be returned.
 loaned_meter_returned:
-  number: {nb: Siste avlesning (m³), nn: Siste avlesing (m³), en: Last reading (m³)}
   label: {nb: Byggevannmåleren leveres tilbake, nn: Byggjevassmålaren blir levert tilbake, en: The building water meter is returned}
   help:
-    nb: Lever måleren til vannverket når byggevannet ikke trengs lenger. Skriv målernummeret og når den ble levert.
-    nn: Lever målaren til vassverket når byggjevatnet ikkje trengst lenger. Skriv målarnummeret og når han vart levert.
-    en: Hand the meter in when the building water is no longer needed. Write its number and when it was handed in.
+    nb: Lever måleren til vannverket, og send en melding om vannmåler med «Innlevering av måler» og siste avlesning. Skriv saksnummeret til den meldingen her.
+    nn: Lever målaren til vassverket, og send ei melding om vassmålar med «Innlevering av målar» og siste avlesing. Skriv saksnummeret til den meldinga her.
+    en: Hand the meter in, and send a water meter notice with “Return” and the last reading. Write that notice's case number here.
 emptying_agreement:
   kind: TOMMEAVTALE
   label: {nb: Tømmeavtale ettersendes, nn: Tømmeavtale blir ettersend, en: The emptying agreement is sent}

@@ -109,7 +109,8 @@ def follow_status(case: GuardedCase, before: Status) -> None:
     """Record the job of an accepted case that has just closed, or undo that of a reopened one."""
     row, session = case.row, case.work.session
     is_reopened = before in ("closed", "appealed") and row.status in {*BEING_HANDLED, *APPROVED}
-    was_accepted = before in APPROVED or (before == "appealed" and row.completed_on)
+    is_noted = before in BEING_HANDLED and row.lifecycle == "notice" and row.stage != "not_accepted"
+    was_accepted = is_noted or before in APPROVED or (before == "appealed" and row.completed_on)
     if not ((is_reopened or (row.status == "closed" and was_accepted)) and concerns_billing(case)):
         return
     register.lock(session, row.utility)
@@ -167,6 +168,7 @@ def settle(case: GuardedCase, job: MeterJob, *, even_if_repeated: bool = False) 
             new_reading=reading_of(shown, "new"),
             size=str(shown.get("meter_size", "")),
             stops_fees=stops_fees(case),
+            use="+".join([use] if isinstance(use := shown.get("meter_use", ""), str) else use),
         )
         billing.set_line(case.work, case.row, job, line, even_if_repeated=even_if_repeated)
 

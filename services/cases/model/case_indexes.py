@@ -19,7 +19,7 @@ UNFINISHED = text(
 
 def field_of(role: str) -> str:
     """Return SQL for the name of the form field that has a role; see `Case.role_fields`."""
-    return f"COALESCE((role_fields ->> '{role}'), '{role}')"
+    return f"COALESCE(role_fields ->> '{role}', '{role}')"
 
 
 def answer_to(role: str) -> str:
@@ -28,7 +28,7 @@ def answer_to(role: str) -> str:
 
 
 PLACED_LAT, PLACED_LON = (
-    f"(CAST(form -> {field_of('properties')} -> 0 ->> '{part}' AS double precision))"
+    f"(CAST(((form -> {field_of('properties')}) -> 0) ->> '{part}' AS double precision))"
     for part in ("lat", "lon")
 )
 """SQL for the coordinates of the case's first property, in degrees; null if it has none."""
@@ -37,7 +37,7 @@ EXTENT = "form_extent(form)"
 PLANNED_START = answer_to("planned_start")
 OWN_REFERENCE, FITTER = "own_reference", "responsible_name"
 """The roles of the answers that lists show."""
-FITTER_KEY = f"lower({answer_to(FITTER)})"
+FITTER_KEY = f"lower(form ->> {field_of(FITTER)})"
 """SQL for the fitter's name as the filter compares it; null if the form names none."""
 PROPOSER_ID = "(proposal #>> '{proposed_by,person_id}')"
 """SQL for the id of the person who proposed the decision; null without a proposal."""
@@ -83,7 +83,7 @@ INDEXES = (
     *(
         Index(
             name,
-            *("utility", text(f"meter_key({answer_to(role)})"), "submitted_at"),
+            *("utility", text(f"meter_key(form ->> {field_of(role)})"), "submitted_at"),
             postgresql_where=text(f"submitted_at IS NOT NULL AND form ? {field_of(role)}"),
         )
         for role, name in METER_INDEXES.items()

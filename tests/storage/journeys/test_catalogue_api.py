@@ -77,6 +77,7 @@ def _draft_is_renewed(firm_admin: Visitor, draft: dict[str, Any]) -> None:
     assert {change["kind"] for change in seen["newer"]["changes"]} == {
         "field_removed",
         "now_required",
+        "terms_changed",
     }
     assert seen["newer"]["binding"]
     answer = firm_admin.request("POST", f"/cases/{draft['case_id']}/actions/submit", json={})

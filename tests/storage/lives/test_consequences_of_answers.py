@@ -9,7 +9,8 @@ import pytest
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.drafts import CreateCase, SaveForm
 from services.cases.contract.operations.duties import AnswerDuty
-from services.cases.contract.operations.meters import ListMeterSwaps
+from services.cases.contract.operations.endings import CloseCase
+from services.cases.contract.operations.meters import ListMeterSwaps, ReportMeterWork
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.rules import SetRules
 from services.documents.inspector.write_letters import typeset_next_receipt
@@ -71,6 +72,32 @@ def test_a_utility_names_its_fields_as_it_likes(life, monkeypatch):
 
     [line] = life.call("staff", ListMeterSwaps(case_id=case.case_id)).items
     assert (line.old_number, line.old_reading, line.stops_fees) == ("1000", 455, True)
+
+
+@pytest.mark.parametrize("accepts", [True, False])
+def test_a_notice_that_no_work_follows_is_billed_when_it_is_accepted(life, accepts):
+    publish(life, "VMAL", lambda source: source.pop("work"))
+    done = {"meter_work": "new", "new_meter_number": "77", "fitted_on": "2026-12-01"}
+    case = submit(life, "VMAL", **done, meter_use=["water", "sewer"])
+    life.others.call(CloseCase(case_id=case.case_id, accepts=accepts, sure=True))
+
+    lines = life.call("staff", ListMeterSwaps(case_id=case.case_id)).items
+    assert [(x.new_number, x.use) for x in lines] == [("77", "water+sewer")] * accepts
+
+
+def test_a_meter_that_is_handed_out_is_billed_once_it_is_fitted(life):
+    case, _ = answer(life, submit(life, "VMAL", meter_work="hand_out"))
+    life.call("a", ReportMeterWork(case_id=case.case_id, new_meter_number="77"))
+    finish(life, case)
+
+    [line] = life.call("staff", ListMeterSwaps(case_id=case.case_id)).items
+    assert line.new_number == "77"
+
+
+def test_a_lent_meter_is_returned_on_the_form_that_reaches_billing(life):
+    case, _ = answer(life, submit(life, "MIDL", services=["water"]))
+    [duty] = [each for each in case.duties if "meter" in each.code]
+    assert (duty.number_label, "Innlevering av måler" in duty.help["nb"]) == (None, True)
 
 
 @pytest.mark.parametrize("code", ["DISP", "REV"])

@@ -168,7 +168,7 @@ def test_a_temporary_permit_states_its_period_and_its_obligations(life):
 
     letter = life.town.letter(on["case_id"], "decision")
     assert "Fra og med 1. februar 2027 Til og med 1. mars 2027" in letter
-    assert "Måleren leveres tilbake. Fristen er 15. mars 2027." in letter
+    assert "Byggevannmåleren leveres tilbake. Fristen er 15. mars 2027." in letter
     assert "må starte senest" not in letter
 
 

@@ -27,6 +27,7 @@ DONE = {"is_done": True, "done_on": PAST}
 PERIOD = {"planned_start": LATER, "planned_end": LAST_DAY}
 RIG = {"work_kind": "temporary", "planned_start": LATER, "temporary_until": LAST_DAY}
 URGENT = {"is_urgent": True, "urgent_reason": "Lekkasje"}
+PASSED = {"planned_start": PAST, "planned_end": PAST}
 PLUGGED = [{"service": "water", "point": "Kum 1", "plugged_on": PAST}]
 UNPLUGGED = {"plugs": [{"service": "water", "point": "Kum 1"}]}
 CHANGED = {"application_kind": "changed"}
@@ -61,6 +62,16 @@ def separator(code):
 TABLE = [
     build("SAN", {"subscription": "new"}, "waits", ALL),
     build("SAN", {"subscription": "end"}, "waits", f"{WATER} inspection meter flushing"),
+    Row("SAN", URGENT | PASSED, "is done", "work_done", "document", ALL),
+    Row(
+        "PLUG",
+        URGENT | PASSED | UNPLUGGED,
+        "is done",
+        "work_done",
+        "document",
+        f"{WATER} inspection",
+    ),
+    Row("SLAM", URGENT | PASSED, "is done", "work_done", "document", "connection inspection"),
     build("RORM", {"work_kind": "repair"}, "may start", ALL),
     build("RORM", URGENT | {"planned_start": LATER}, "may start", ALL),
     build("RORM", {"closes_public_line": True}, "waits", ALL),

@@ -256,7 +256,7 @@ def test_a_job_on_several_properties_is_questioned(life):
 
 
 @pytest.mark.parametrize(
-    ("kind", "expected"), [("new", {"meter_on_first_property": "Storgata 3"}), ("hand_out", {})]
+    ("kind", "expected"), [("new", {"meter_on_first_property": "Storgata 3"}), ("move", {})]
 )
 def test_several_properties_are_questioned_before_the_new_number_is_known(life, kind, expected):
     neighbour = PLACE | {"bnr": 999, "address": "Storgata 3"}

@@ -128,7 +128,7 @@ def test_an_exported_swap_survives_a_stale_file_and_is_reversed_when_undone(life
         for n in (1, 2)
     )
     assert (second[1], first[10], first[12]) == (first[0], "1000", "1001")
-    assert (first[-2], second[-2]) == ("bytte", "angret")
+    assert (first[15], second[15]) == ("bytte", "angret")
     changes = [x.type for x in life.call("staff", ReadFeed()).items if "meter" in x.type]
     assert changes == ["case.meter_swapped", "case.meter_swap_undone"]
 

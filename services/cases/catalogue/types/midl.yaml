@@ -46,7 +46,7 @@ work:
     - {part: deviations, required: false}
   duties:
     - {duty: connection_ended, counted_from: planned_end}
-    - {duty: meter_returned, counted_from: planned_end, due_weeks: 2, shown_when: {services: [water]}}
+    - {duty: loaned_meter_returned, counted_from: planned_end, due_weeks: 2, shown_when: {services: [water]}}
 
 steps:
   - block: property

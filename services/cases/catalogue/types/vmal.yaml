@@ -44,10 +44,10 @@ work:
     - {part: meter_photo}
   duties:
     - {duty: meter_returned, follows: completion, due_weeks: 2, shown_when: {meter_work: [replace, remove]}}
-    - {duty: meter_fitted, counted_from: handed_out_on, due_weeks: 2, shown_when: {meter_work: [hand_out]}}
+    - {duty: meter_fitted, counted_from: handed_out_on, due_weeks: 2, shown_when: {meter_work: [hand_out], fitted_on: ["no"]}}
     - {duty: loaned_meter_returned, due_months: 12, shown_when: {meter_work: [new, hand_out], meter_use: [building_water]}}
   reported_done:
-    - {when: {meter_work: [new, replace]}, date: fitted_on, answered: [new_meter_number], documentation: {meter_photo: photos}}
+    - {when: {meter_work: [new, replace, hand_out]}, date: fitted_on, answered: [new_meter_number], documentation: {meter_photo: photos}}
     - {when: {meter_work: [move]}, date: fitted_on, documentation: {meter_photo: photos}}
 
 quick:
@@ -137,7 +137,7 @@ steps:
       - name: new_meter_number
         type: text
         max_length: 40
-        shown_when: {meter_work: [new, replace]}
+        shown_when: {meter_work: [new, replace, hand_out]}
         label: {nb: Nummer på ny måler, nn: Nummer på ny målar, en: Number of the new meter}
         help:
           nb: Kan ettersendes hvis måleren ikke er hentet ut.
@@ -148,7 +148,7 @@ steps:
         minimum: 0
         maximum: 9999999
         unit: m³
-        shown_when: {meter_work: [new, replace, move]}
+        shown_when: {meter_work: [new, replace, hand_out, move]}
         label: {nb: Avlesning ved montering, nn: Avlesing ved montering, en: Reading when fitted}
         help: {nb: Vanligvis 0 på ny måler., nn: Vanlegvis 0 på ny målar., en: Usually 0 on a new meter.}
       - name: meter_size
@@ -193,7 +193,7 @@ steps:
       - name: fitted_on
         type: date
         role: done_on
-        shown_when: {meter_work: [new, replace, move]}
+        shown_when: {meter_work: [new, replace, hand_out, move]}
         label: {nb: Måleren er montert, nn: Målaren er montert, en: The meter was fitted}
         help:
           nb: La stå tomt til arbeidet er gjort. Med dato, målernummer og bilde er saken ferdig når vi har tatt den til etterretning.

@@ -133,6 +133,7 @@ FaultCode = Literal[
     "quick_scan_into", "touches_misplaced", "unknown_layer", "not_utf8", "repeated_key",
     "impossible_date", "role_misplaced", "role_alone", "leads_misplaced", "unknown_type",
     "approval_unreachable", "approval_waits", "approval_class", "approval_without_work",
+    "role_without_work",
 ]  # fmt: skip
 """Codes of validation errors in a case type definition."""
 

@@ -268,6 +268,8 @@ class MeterSwapView(Message):
     size: str
     stops_fees: bool = False
     """Whether the owner asks for the fees to stop from `done_on`. The line may have no meter."""
+    use: str = ""
+    """What the meter is for: the form's choices, joined by `+`, such as `water+sewer`."""
 
 
 class MeterSwaps(Message):

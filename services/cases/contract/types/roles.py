@@ -28,7 +28,9 @@ ROLES: dict[str, frozenset[FieldType]] = {
     **dict.fromkeys(("planned_start", "planned_end", "takeover_date", "adk1_date"), _DATE),
     **dict.fromkeys(("is_urgent", "wants_delay"), _YES_NO),
     **dict.fromkeys(("outlet_east", "outlet_north", "pipe_dimension", "hydrants"), _NUMBER),
-    **dict.fromkeys(("meter_work", "meter_size", "building_kind", "order_kind"), _CHOICE),
+    **dict.fromkeys(
+        ("meter_work", "meter_size", "meter_use", "building_kind", "order_kind"), _CHOICE
+    ),
     **dict.fromkeys(("outlet_zone", "pipe_services", "pipe_material", "changed_parts"), _CHOICE),
     **dict.fromkeys(("owner_kind", "qualification"), _CHOICE),
     **dict.fromkeys(("description", "place_description", "urgent_reason", "own_reference"), _TEXT),

@@ -90,10 +90,10 @@ def test_a_temporary_connection_is_ended_and_its_meter_returned(driver: Driver) 
         "MIDL", "approved", planned_start="2026-10-01", planned_end=ends.isoformat()
     )
     days = _last_days(driver, case)
-    assert days == {"connection_ended": ends, "meter_returned": ends + timedelta(weeks=2)}
+    assert days == {"connection_ended": ends, "loaned_meter_returned": ends + timedelta(weeks=2)}
     driver.request(_answer(case, _open(driver, case)["connection_ended"], "Plugget"), FIRM)
-    assert list(_open(driver, case)) == ["meter_returned"], "it is ended once"
-    driver.request(_answer(case, _open(driver, case)["meter_returned"], "Levert"), FIRM)
+    assert list(_open(driver, case)) == ["loaned_meter_returned"], "it is ended once"
+    driver.request(_answer(case, _open(driver, case)["loaned_meter_returned"], "Levert"), FIRM)
     still_open = [reported["duties_open"] for reported in driver.published("duty_answered")]
     assert still_open == [True, False], "documents hears whether files are still taken for one"
 

@@ -109,6 +109,7 @@ SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [
     ("rule_field", "approval.0.passed", _means(BUILD | {"passed": ["kind"]})),
     ("rule_field", "decision.states", _means(decision={"states": ["nowhere"]})),
     ("role_misplaced", "steps.work.fields.f0.role", _with_role("stop_fees", "text")),
+    ("role_without_work", "steps.work.fields.f0.role", _with_role("stop_fees", "yes_no")),
     ("role_alone", "steps.work.fields.f0.role", _with_role("old_meter_reading", "number")),
     ("stands_twice", "steps.work.fields.f1.role", _with_role("done_on", "date", "date")),
     ("leads_misplaced", "steps.work.fields.kind", lambda s: _fields(s)[1].update(choices=LEADS)),

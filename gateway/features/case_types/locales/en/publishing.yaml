@@ -40,6 +40,7 @@ field:
   fault_quick_scan_into: "The field {field} must be an attachment that accepts JPEG photos."
   fault_not_utf8: The text has the wrong encoding, so æ, ø and å are damaged. Save the file as UTF-8, and upload it again.
   fault_role_misplaced: This role does not fit this type of answer, or does not exist.
+  fault_role_without_work: The answer goes to billing when the case is finished. So the case type must be a notice, or have work that is reported complete.
   fault_role_alone: A reading also needs a question about the meter's number.
   fault_leads_misplaced: Only an option of a single-choice question can lead to a form, and it must be another form.
   fault_unknown_type: The case type {name} does not exist.

@@ -40,6 +40,7 @@ field:
   fault_quick_scan_into: "Feltet {field} må være et vedlegg som tar imot JPEG-bilder."
   fault_not_utf8: Teksten har feil tegnsett, så æ, ø og å er ødelagt. Lagre filen som UTF-8, og last den opp på nytt.
   fault_role_misplaced: Denne bruken passer ikke til denne typen svar, eller finnes ikke.
+  fault_role_without_work: Svaret går til fakturering når saken er ferdig. Sakstypen må derfor være en melding, eller ha arbeid som meldes ferdig.
   fault_role_alone: En avlesning trenger også et spørsmål om nummeret på måleren.
   fault_leads_misplaced: Bare et alternativ i et spørsmål med ett valg kan føre til et skjema, og det må være et annet skjema.
   fault_unknown_type: Sakstypen {name} finnes ikke.

@@ -40,6 +40,7 @@ field:
   fault_quick_scan_into: "Feltet {field} må vere eit vedlegg som tek imot JPEG-bilete."
   fault_not_utf8: Teksten har feil teiknsett, så æ, ø og å er øydelagde. Lagre fila som UTF-8, og last henne opp på nytt.
   fault_role_misplaced: Denne bruken passar ikkje til denne typen svar, eller finst ikkje.
+  fault_role_without_work: Svaret går til fakturering når saka er ferdig. Sakstypen må difor vere ei melding, eller ha arbeid som blir meldt ferdig.
   fault_role_alone: Ei avlesing treng også eit spørsmål om nummeret på målaren.
   fault_leads_misplaced: Berre eit alternativ i eit spørsmål med eitt val kan føre til eit skjema, og det må vere eit anna skjema.
   fault_unknown_type: Sakstypen {name} finst ikkje.

@@ -91,6 +91,7 @@ meters:
     new_number: New meter
     new_reading: Reading when fitted
     size: Size
+    use: The meter is for
     stops_fees: Stop the fees
     swap_id: Line id
     reverses: Reverses line

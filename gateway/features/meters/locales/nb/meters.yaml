@@ -91,6 +91,7 @@ meters:
     new_number: Ny måler
     new_reading: Stand ved montering
     size: Størrelse
+    use: Måleren er for
     stops_fees: Stopp gebyrene
     swap_id: Linjens id
     reverses: Angrer linjen

@@ -91,6 +91,7 @@ meters:
     new_number: Ny målar
     new_reading: Stand ved montering
     size: Storleik
+    use: Målaren er for
     stops_fees: Stopp gebyra
     swap_id: Id for linja
     reverses: Angrar linja

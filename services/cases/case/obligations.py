@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date, datetime
 
 from services.cases.case.guarded import GuardedCase
@@ -26,6 +27,8 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
         if before in IN_FORCE:
             drop_open(case)
         return
+    if status == "completion_reported":
+        drop_open(case, lambda terms: terms.is_the_work)
     for terms in case.duty_terms:
         if begins(terms, before, status):
             known = [duty for duty in case.after_approval.duties if duty.terms.code == terms.code]
@@ -80,9 +83,9 @@ def _add(case: GuardedCase, terms: DutyTerms, day: date) -> Duty:
     return duty
 
 
-def drop_open(case: GuardedCase, follows: str | None = None) -> None:
-    """Delete the unfulfilled obligations, or only those that follow one kind of step."""
+def drop_open(case: GuardedCase, which: Callable[[DutyTerms], bool] = lambda _: True) -> None:
+    """Delete the unfulfilled obligations, or only those that `which` selects."""
     unfulfilled = [each for each in case.after_approval.duties if each.answered_at is None]
-    for duty in [each for each in unfulfilled if follows in (None, each.terms.follows)]:
+    for duty in [each for each in unfulfilled if which(each.terms)]:
         case.work.session.delete(duty)
         case.after_approval.duties.remove(duty)

@@ -27,7 +27,7 @@ def undo(case: LockedCase, reason: str) -> None:
     status = next((each.status for each in history if each.status in earlier), "approved")
     case.apply("undo_work_report", outcome=status, facts={"reason": reason})
     row.completed_on = row.reminded_at = None
-    obligations.drop_open(case, follows="completion")
+    obligations.drop_open(case, lambda terms: terms.follows == "completion")
     if status in APPROVED:
         since = [each for each in history if row.decided_at is None or each.at >= row.decided_at]
         ended = [x.facts[LAPSE] for x in since if x.action in REPORTS and LAPSE in x.facts]

@@ -32,16 +32,17 @@ def approval_of(
 ) -> Approval | None:
     """Return what approving the form means; None for an appeal or a repair order."""
     facts = facts_of(case_type, form)
-    entries = [AFTER_THE_WORK] if is_after_the_work else _entries(case_type.definition)
-    for each in entries:
-        if condition_holds(each.when, facts) and _have_passed(case_type, form, each, has_come):
+    entries = [x for x in _entries(case_type.definition) if condition_holds(x.when, facts)]
+    note = next((each.note for each in entries if each.note), None)
+    for each in [AFTER_THE_WORK] if is_after_the_work else entries:
+        if _have_passed(case_type, form, each, has_come):
             answers = case_type.answers(form) if each.means == "permit_for_period" else {}
             return Approval(
                 meaning=each.means,
                 waits=each.waits,
                 has_work=work is not None and each.means not in WITHOUT_WORK,
                 valid_until=answers.get("period_end") or answers.get("planned_end"),
-                note=each.note,
+                note=note,
             )
     return None
 
@@ -62,6 +63,8 @@ def _have_passed(
 ) -> bool:
     """Return whether at least one date is given, and all had passed. A column needs every row."""
     shown, passed = kind.visible(form) if terms.passed else {}, []
+    if shown and kind.roles.read(shown).get("is_done") is False:
+        return False  # the firm's own word counts for more than the dates
     for name, _, column in (path.partition(".") for path in terms.passed):
         if name in shown:
             days = [row.get(column) for row in shown[name]] if column else [shown[name]]

@@ -23,6 +23,7 @@ meter_returned:
     nn: Lever målaren til vassverket. Skriv målarnummeret og når han vart levert.
     en: Hand the meter in to the utility. Write its number and when it was handed in.
 connection_ended:
+  is_the_work: true
   kind: FOTO
   label: {nb: Den midlertidige tilknytningen avsluttes, nn: Den mellombelse tilknytinga blir avslutta, en: The temporary connection is ended}
   help:
@@ -36,6 +37,7 @@ digging_permit:
     nn: Hastearbeid i veg eller park kan starte etter munnleg melding. Søk kommunen om graveløyve etterpå, og skriv saksnummeret her. Vart det ikkje grave der, skriv det.
     en: Urgent work in a road or park may start after a call. Apply to the municipality for a digging permit afterwards, and write its case number here. If you did not dig there, say so.
 meter_fitted:
+  is_the_work: true
   label: {nb: Måleren monteres, nn: Målaren blir montert, en: The meter is fitted}
   help:
     nb: Oppgi målernummeret på saken, og meld arbeidet ferdig. Blir måleren ikke montert innen fristen, må den leveres tilbake.

@@ -7,7 +7,7 @@ from datetime import date, datetime
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
 from services.cases.domain.deadlines import remind_from
-from services.cases.domain.transitions.base import APPROVED, BUILDING
+from services.cases.domain.transitions.base import APPROVED, BUILDING, TO_BE_BUILT
 from services.chassis.norway import (
     LAST_DAY,
     add_months,
@@ -26,7 +26,7 @@ an answer.
 def begins(terms: DutyTerms, before: Status, after: Status) -> bool:
     """Return whether a change of case status starts the obligation."""
     if terms.follows == "approval":
-        return after in APPROVED
+        return after in (TO_BE_BUILT if terms.is_the_work else APPROVED)
     return before in {*APPROVED, *BUILDING} and after in {"completion_reported", "closed"}
 
 

@@ -7,9 +7,10 @@ import re
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.drafts import CreateCase, SaveForm
 from services.cases.contract.operations.duties import AnswerDuty
-from services.cases.contract.operations.endings import CloseCase
+from services.cases.contract.operations.endings import CloseCase, UndoWorkReport
 from services.cases.contract.operations.meters import ListMeterSwaps, ReportMeterWork
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.rules import SetRules
@@ -98,6 +99,28 @@ def test_a_lent_meter_is_returned_on_the_form_that_reaches_billing(life):
     case, _ = answer(life, submit(life, "MIDL", services=["water"]))
     [duty] = [each for each in case.duties if "meter" in each.code]
     assert (duty.number_label, "Innlevering av måler" in duty.help["nb"]) == (None, True)
+
+
+@pytest.mark.parametrize(
+    ("code", "answers", "duty"),
+    [("MIDL", {}, "connection_ended"), ("VMAL", {"meter_work": "hand_out"}, "meter_fitted")],
+)
+def test_an_obligation_to_do_the_work_ends_with_it(life, code, answers, duty):
+    case, letter = answer(life, submit(life, code, **answers))
+    on = {"case_id": case.case_id}
+    assert ("først når tilknytningen er koblet fra" in letter) == (code == "MIDL")
+    seen = [case, life.call("a", DeliverCompletion(**on))]
+    seen.append(life.call("staff", UndoWorkReport(**on, reason="For tidlig")))
+
+    assert [duty in [x.code for x in each.duties] for each in seen] == [True, False, True]
+
+
+@pytest.mark.parametrize("plugged_on", [{}, {"plugged_on": "2026-12-01"}])
+def test_demolition_waits_for_the_documentation_also_after_the_plugging(life, plugged_on):
+    plugs = [{"service": "water", "point": "Kum 1", **plugged_on}]
+    case, letter = answer(life, submit(life, "PLUG", plug_reason="demolition", plugs=plugs))
+    page = life.town.shown(f"/saker/{case.case_id}", "a")
+    assert all("kan ikke rives før" in each for each in (letter, page))
 
 
 @pytest.mark.parametrize("code", ["DISP", "REV"])

@@ -232,6 +232,7 @@ class Section:
         yield self._setting("help", "long_texts", required=True)
         starts = {each: self._term(each) for each in ("approval", "completion")}
         yield self._setting("follows", "one", options=starts, default="approval", required=True)
+        yield self._setting("is_the_work", "flag", default=False)
         yield self._setting("counted_from", "one", options=self._questions({"date"}))
         yield self._setting("due_months", "whole", limits=(0, 120))
         yield self._setting("due_weeks", "whole", limits=(0, 52))

@@ -33,7 +33,12 @@ preconditions:
     nn: Når tilknytinga er slutt, må ho pluggast og meldast, og målaren leverast tilbake. Gebyra går til det er godkjent.
     en: When it ends it must be plugged and reported, and the meter returned. Fees run until that is approved.
 approval:
-  - {means: permit_for_period, waits: true}
+  - means: permit_for_period
+    waits: true
+    note:
+      nb: Meld arbeidet ferdig først når tilknytningen er koblet fra og plugget.
+      nn: Meld arbeidet ferdig først når tilknytinga er kopla frå og plugga.
+      en: Report the work complete only when the connection has been disconnected and plugged.
 decision:
   states: [purpose, services, network, backflow_category, own_standpipe, meter_number, discharge_quantity,
     discharge_kind, planned_start, planned_end]

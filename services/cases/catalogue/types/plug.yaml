@@ -28,7 +28,7 @@ old_names: [Pluggemelding, Melding om plugging, Opphør av abonnement, Utkobling
 keywords: [plugging, riving, utkobling, fraviking, opphør, gebyrstopp]
 approval:
   - {when: {is_done: ["yes"]}, means: work_done}
-  - {when: {is_urgent: ["yes"]}, passed: [planned_start, planned_end], means: work_done}
+  - {when: {is_urgent: ["yes"]}, passed: [planned_end], means: work_done}
   - {passed: [plugs.plugged_on], means: work_done}
   - when: {plug_reason: [demolition]}
     means: permit_to_build

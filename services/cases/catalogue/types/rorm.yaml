@@ -35,9 +35,15 @@ preconditions:
     nn: Fagansvarleg har gyldig ADK1-sertifikat når arbeidet skjer i grøft.
     en: The person responsible holds a valid ADK1 certificate when the work is in a trench.
 approval:
-  - {when: {work_kind: [temporary]}, means: permit_for_period, waits: true}
+  - when: {work_kind: [temporary]}
+    means: permit_for_period
+    waits: true
+    note:
+      nb: Meld arbeidet ferdig først når tilknytningen er koblet fra og plugget.
+      nn: Meld arbeidet ferdig først når tilknytinga er kopla frå og plugga.
+      en: Report the work complete only when the connection has been disconnected and plugged.
   - {when: {is_done: ["yes"]}, means: work_done}
-  - {when: {is_urgent: ["yes"]}, passed: [planned_start, planned_end], means: work_done}
+  - {when: {is_urgent: ["yes"]}, passed: [planned_end], means: work_done}
   - {when: {closes_public_line: ["no"], needs_dispensation: ["no"]}, means: permit_to_build}
   - {means: permit_to_build, waits: true}
 decision:

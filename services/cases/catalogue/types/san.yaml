@@ -34,7 +34,7 @@ preconditions:
     nn: Førehandsfråsegn er gitt der byggjesaka krev det.
     en: A preliminary statement has been given where the building case asks for it.
 approval:
-  - {when: {is_urgent: ["yes"]}, passed: [planned_start, planned_end], means: work_done}
+  - {when: {is_urgent: ["yes"]}, passed: [planned_end], means: work_done}
   - {means: permit_to_build, waits: true}
 decision:
   states: [subscription, earlier_case, building_work, building_kind, dwelling_units, pipes, manholes,

@@ -25,7 +25,7 @@ old_names: [Melding om utkobling av slamavskiller, Sanering av slamavskiller, Ut
 keywords: [slamavskiller, septiktank, septik, utkobling, tømming]
 approval:
   - {when: {is_done: ["yes"]}, means: work_done}
-  - {when: {is_urgent: ["yes"]}, passed: [planned_start, planned_end], means: work_done}
+  - {when: {is_urgent: ["yes"]}, passed: [planned_end], means: work_done}
   - {means: permit_to_build}
 decision:
   states: [tank_material, tank_volume, tank_handling, new_connection, pipes, done_on]

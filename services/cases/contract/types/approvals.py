@@ -24,7 +24,10 @@ class ApprovalTerms(Message):
     waits: bool = False
     """Whether the applicant must wait for the answer."""
     note: Texts | None = None
-    """A sentence for the receipt, the case page and the letter, such as what to send next."""
+    """A sentence for the receipt, the case page and the letter, such as what to send next.
+
+    It applies whenever `when` holds, even if an earlier entry gives the meaning.
+    """
 
 
 class DecisionTerms(Message):

@@ -30,6 +30,8 @@ class DutyTerms(Message):
     help: Texts
     follows: Literal["approval", "completion"] = "approval"
     """The event that starts the obligation: approval of the case or completion of the work."""
+    is_the_work: bool = False
+    """Whether reporting the work complete fulfils it."""
     counted_from: str = ""
     """Name of a date field in the form; if its date is after the starting event, the period runs
     from it.

@@ -26,7 +26,7 @@ ROLES: dict[str, frozenset[FieldType]] = {
     "route": frozenset({"line"}),
     **dict.fromkeys(("pipes", "firms"), frozenset({"rows"})),
     **dict.fromkeys(("planned_start", "planned_end", "takeover_date", "adk1_date"), _DATE),
-    **dict.fromkeys(("is_urgent", "wants_delay"), _YES_NO),
+    **dict.fromkeys(("is_urgent", "is_done", "wants_delay"), _YES_NO),
     **dict.fromkeys(("outlet_east", "outlet_north", "pipe_dimension", "hydrants"), _NUMBER),
     **dict.fromkeys(
         ("meter_work", "meter_size", "meter_use", "building_kind", "order_kind"), _CHOICE

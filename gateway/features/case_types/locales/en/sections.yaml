@@ -88,6 +88,7 @@ type_sections:
     counted_from: Or on this date, if it is later
     due_months: Months until the first due date
     due_weeks: Additional weeks
+    is_the_work: Is the obligation fulfilled when the work is reported complete?
     every_months: Months between repetitions
     number: A number that the firm must report
     date: The date of the work

@@ -88,6 +88,7 @@ type_sections:
     counted_from: Eller fra denne datoen, hvis den er senere
     due_months: Måneder til første frist
     due_weeks: Uker i tillegg
+    is_the_work: Er plikten oppfylt når arbeidet meldes ferdig?
     every_months: Måneder mellom hver gjentakelse
     number: Tall som foretaket skal oppgi
     date: Datoen arbeidet ble gjort

@@ -88,6 +88,7 @@ type_sections:
     counted_from: Eller frå denne datoen, dersom han er seinare
     due_months: Månader til første frist
     due_weeks: Veker i tillegg
+    is_the_work: Er plikta oppfylt når arbeidet blir meldt ferdig?
     every_months: Månader mellom kvar gjentaking
     number: Tal som føretaket skal oppgi
     date: Datoen arbeidet vart gjort

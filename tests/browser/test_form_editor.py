@@ -97,7 +97,7 @@ def test_an_obligation_is_added_without_yaml(new_client: NewWindow) -> None:
     page = admin.page
     admin.log_in(*STAFF["administrator"], at="/katalog/VMAL/rediger/innstilling?avsnitt=quick")
     look(page, "editor-quick")
-    page.get_by_role("link", name="Kontroller, én side og arbeid").click()
+    page.get_by_role("link", name="Kontroller, godkjenning og arbeid").click()
     duties = page.get_by_role("region", name="Plikter")
     duties.locator("summary").click()
     duties.get_by_role("link", name="Egen plikt").click()

@@ -165,7 +165,7 @@ def test_an_outline_approval_allows_no_work(life):
 
     assert not {"report_start", "order_work"} & enabled(life, case)
     assert all("før detaljplanene er godkjent" in each for each in (page, letter))
-    assert "klart til oppstart" not in page
+    assert "Klart til oppstart" not in page
 
 
 @pytest.mark.parametrize("kind", ["registered", "new"])

@@ -159,7 +159,7 @@ way:
 work:
   wait_for_us: We will come at the agreed time. Do not start any work that depends on our visit.
   title: Work
-  ready: Approved – ready to start
+  ready: Ready to start
   under_way: Work in progress
   order_first: 'The case is approved. Before you start, order: {work}.'
   manholes: "Manholes in the survey: {count}. Each needs a manhole card."

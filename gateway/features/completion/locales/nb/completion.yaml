@@ -159,7 +159,7 @@ way:
 work:
   wait_for_us: Vi kommer til avtalt tid. Vent med det som krever at vi har vært der.
   title: Arbeidet
-  ready: Godkjent – klart til oppstart
+  ready: Klart til oppstart
   under_way: Arbeidet pågår
   order_first: 'Saken er godkjent. Før dere starter, må dere bestille: {work}.'
   manholes: 'Kummer i innmålingen: {count}. Hver av dem skal ha et kumkort.'

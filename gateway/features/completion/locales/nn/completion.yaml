@@ -159,7 +159,7 @@ way:
 work:
   wait_for_us: Vi kjem til avtalt tid. Vent med det som krev at vi har vore der.
   title: Arbeidet
-  ready: Godkjent – klart til oppstart
+  ready: Klart til oppstart
   under_way: Arbeidet går føre seg
   order_first: 'Saka er godkjend. Før de startar, må de bestille: {work}.'
   manholes: 'Kummar i innmålinga: {count}. Kvar av dei skal ha eit kumkort.'

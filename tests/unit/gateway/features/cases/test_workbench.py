@@ -137,7 +137,8 @@ async def test_accepted_notice_is_not_called_approved_in_either_portal(
     staff_client: AsyncClient, client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
-    show_case(bus, status="approved", waiting_on="nobody", case_class="notice", noted=True)
+    accepted = {"status": "approved", "waiting_on": "nobody", "order_kinds": ["inspection"]}
+    show_case(bus, **accepted, case_class="notice", noted=True)
     for browser, session in ((staff_client, "staff"), (client, "kari")):
         page = (await browser.get("/saker/case-1", headers=by_cookie(session))).text
         assert "Meldingen er tatt til etterretning" in page

@@ -85,6 +85,7 @@ nav:
       - Accounts and login: behaviour/accounts.md
       - Case types: case-types.md
       - approvals.md
+      - related-cases.md
       - Rules and opinions: behaviour/rules.md
       - Wording of letters and messages: wording.md
       - Fees: fees.md

@@ -159,7 +159,7 @@ async def viewed_document(request: Request, caller: Caller, case_id: str) -> Vie
     if look is None:
         return None
     document = await caller.call(GetDocument(document_id=look.document_id))
-    if document.case_id != case_id:
+    if case_id not in (document.case_id, document.shared_with):
         raise PageNotFound
     return await _open(request, caller, look, document)
 

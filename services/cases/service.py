@@ -23,6 +23,8 @@ from services.cases.decisions import sweeps as decisions_sweeps
 from services.cases.deficiencies import sweeps as deficiencies_sweeps
 from services.cases.disposal import reactions as disposal
 from services.cases.drafts import sweeps as drafts_sweeps
+from services.cases.effects import sweeps as effects_sweeps
+from services.cases.effects.plugin import CaseEffects
 from services.cases.feed import sweeps as feed_sweeps
 from services.cases.fees.plugin import Fees
 from services.cases.firm_requests import sweeps as firm_requests_sweeps
@@ -59,7 +61,7 @@ from services.chassis.transport.entrypoints import at_start, expose, listen, swe
 from services.chassis.transport.unit_of_work import UnitOfWork
 from services.documents.contract.events import DocumentShielded, ShieldingLifted
 
-plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners())
+plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners(), CaseEffects())
 
 
 @expose_features(
@@ -70,6 +72,7 @@ plugins.register(Meters(), Fees(), Surveys(), RepairOrders(), Owners())
     "decisions",
     "deficiencies",
     "drafts",
+    "effects",
     "feed",
     "fees",
     "firm_requests",
@@ -169,6 +172,7 @@ class CasesService:
     purge_map_imports = sweep(map_layers_sweeps.purge_map_imports, every=60, pace=0.5)
     purge_feeds = sweep(feed_sweeps.purge_feeds, every=3600, pace=1)
     restate_journals = sweep(journal_sweeps.restate_journals, every=60, pace=0.2, yields=2)
+    derive_effects = sweep(effects_sweeps.derive_effects, every=60)
     import_legacy_batch = sweep(legacy_import_sweeps.import_legacy_batch, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(
         legacy_import_sweeps.find_firms_of_legacy_cases, every=60, pace=0.05

@@ -20,6 +20,7 @@ from services.cases.contract.events.decisions import (
     DecisionRecorded,
     ProposalDeclined,
     ProposalTakenBack,
+    ReversalHandled,
     StatementGiven,
 )
 from services.cases.contract.events.deficiencies import (
@@ -132,6 +133,7 @@ class DocumentsService:
     follow_case = listen(
         cases.follow_case,
         AppealHandled,
+        ReversalHandled,
         CaseAssigned,
         CaseClosed,
         CaseCreated,
@@ -177,6 +179,7 @@ class DocumentsService:
         WorkStarted,
     )
     on_case_transferred = listen(cases.on_case_transferred)
+    on_case_affected = listen(cases.on_case_affected)
     on_case_withdrawn = listen(cases.on_case_withdrawn)
     on_files_sent = listen(
         cases.on_files_sent,

@@ -8,6 +8,7 @@ from services.documents.contract.types import LetterKind
 
 DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
     "gateway": {
+        "effects.words.": "ends with an action on a hold or a permit",
         "introduction.contractor.": "ends with a step of the introduction",
         "introduction.operator.": "ends with a step of the introduction",
         "api_keys.scope.": "ends with a scope of a key, its colon an underscore",
@@ -82,6 +83,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "survey.system.": "ends with a family of coordinate systems",
     },
     "services/documents": {
+        "reversal.": "ends with a step, a ground or an exception from advance notice",
         "by_post.": "replaces the text of the same key in a letter that is printed",
         "decision.meaning.": "ends with what the approval means",
         "access.appeal.": "ends with whether the requester is a party",
@@ -109,6 +111,8 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         },
     },
     "services/notify": {
+        "effect.": "ends with a change of the effects on a case, or the state of a hold",
+        "reversal.": "ends with the step that a reversal has taken",
         "request.deadline.": "ends with the kind of deadline that a firm asked to have extended",
         "request.limit.": "ends with the kind of deadline that a firm asked to have extended",
         "request.settled.": "ends with the outcome of a firm's request",

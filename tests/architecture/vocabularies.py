@@ -30,14 +30,18 @@ from gateway.ui.audit_labels import key_of
 from services.cases.contract.types.approvals import Meaning
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.case_rules import CaseRuleKind
+from services.cases.contract.types.decisions import Ground, NoticeOmitted
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
 from services.cases.contract.types.dialogue import MessageKind
 from services.cases.contract.types.drafts import DropReason
+from services.cases.contract.types.effects import EffectNews
 from services.cases.contract.types.enums import (
     AppealState,
     CaseClass,
     ChangeKind,
     DeficiencyReason,
+    Effect,
+    EffectStage,
     FieldType,
     FirmTask,
     FreezeState,
@@ -238,6 +242,16 @@ CLOSED: dict[str, frozenset[str]] = {
     "owner.void.": frozenset(get_args(VoidReason)) - {""},
     "owner.task.": frozenset({"waiting", "objected"}),
     "stage.": frozenset(get_args(Stage)),
+    "effects.heading.": frozenset(get_args(EffectStage)),
+    "effects.staff.": frozenset(get_args(EffectStage)),
+    "effects.applies.": frozenset(get_args(Effect)),
+    "type_editor.effects.": frozenset(get_args(Effect)),
+    "reversal.ground.": frozenset(get_args(Ground)),
+    "reversal.omitted.": frozenset(get_args(NoticeOmitted)),
+    **{
+        f"effects.{part}.": frozenset({"holds", "amends"})
+        for part in ("waiting", "refused", "before_sending")
+    },
     "repair.heading.": frozenset(get_args(RepairStage)) - {"appealed"},
     "repair.next.": frozenset(get_args(RepairStage)) - {"appealed"},
     "repair.bodies.": frozenset(get_args(AppealBody)),
@@ -416,6 +430,7 @@ CLOSED: dict[str, frozenset[str]] = {
     | {"register", "send_advance_notice", "issue_repair_order", "close_repair_order"}
     | {"send_owner_link", "owner_confirmed", "owner_objected", "owner_signed"}
     | {"message", "note", "prepare_letter", "save_form"}
+    | {f"effect_{news}" for news in get_args(EffectNews)}
     | NOTED,
     "change.notice_": frozenset({"write", "publish"}),
     "reference.audience.": frozenset(get_args(Audience)),

@@ -23,8 +23,12 @@ def sent_in(firm: Visitor, kind: str, **answers: Any) -> Any:
 def complete_draft(firm: Visitor, kind: str, **answers: Any) -> str:
     """Create a draft that is ready to be submitted, and return its id."""
     case = firm.post("/cases", {"type": kind, "title": f"Sakens gang {kind}"})
+    return fill_in(firm, case, {**COMPLETE[kind], **answers})
+
+
+def fill_in(firm: Visitor, case: Any, values: dict[str, Any]) -> str:
+    """Save answers in a draft, with a file for each file name, and return its id."""
     case_id = case["case_id"]
-    values = {**COMPLETE[kind], **answers}
     for name, value in values.items():
         if isinstance(value, list) and str(value[0]).endswith(("pdf", "jpg")):
             stands_in = PHOTO if str(value[0]).endswith("jpg") else PDF

@@ -16,8 +16,10 @@ from services.cases.contract.operations import (
     decisions,
     deficiencies,
     dialogue,
+    effects,
     endings,
     handling,
+    reversals,
     sent_letters,
     staff_cases,
 )
@@ -149,6 +151,14 @@ def _correction(form: PostedForm) -> dict[str, Any]:
     }
 
 
+def _reversal_notice(form: PostedForm) -> dict[str, Any]:
+    return {**_reason(form), "respond_by": form.text("respond_by") or None}
+
+
+def _reversal(form: PostedForm) -> dict[str, Any]:
+    return {**_reason(form), **{x: form.text(x) or None for x in ("ground", "notice_omitted")}}
+
+
 def _appeal_letter(form: PostedForm) -> dict[str, Any]:
     return form.texts("letter", "reason")
 
@@ -188,6 +198,12 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "ta-tilbake": (decisions.TakeBackProposal, _nothing),
     "vedtak": (decisions.DecideCase, _final_decision),
     "rett-vedtak": (corrected_decisions.CorrectDecision, _correction),
+    "varsle-omgjoring": (reversals.AnnounceReversal, _reversal_notice),
+    "trekk-varsel": (reversals.DropReversal, _reason),
+    "omgjor": (reversals.ReverseDecision, _reversal),
+    "opphev-stans": (effects.ReleaseHold, _reason),
+    "avslutt-tillatelse": (effects.EndPermit, _reason),
+    "gjenopprett-tillatelse": (effects.RestorePermit, _reason),
     "uttalelse": (decisions.AnswerStatement, _statement),
     "forleng": (endings.ExtendCase, _extension),
     "avslutt": (endings.CloseCase, _closing),

@@ -48,6 +48,8 @@ class CasePageData:
     """The context that other features add for their parts of the page."""
     versions: Sequence[SubmissionView] = ()
     has_news: bool = False
+    firm_id: str = ""
+    """The reader's firm."""
 
     @property
     def values(self) -> dict[str, Any]:
@@ -66,6 +68,8 @@ class CasePageData:
             ),
             "is_completed_before_decision": self._is_completed_before_decision,
             "sent_later": self._sent_later,
+            "own_followers": self._own_followers,
+            "names_no_permit": self._names_no_permit,
             "dialogue": self.dialogue,
             "asked_by": self._requested_by,
             "documents": None
@@ -110,6 +114,28 @@ class CasePageData:
             if (entry.action == "supplement" and not entry.facts.get("letter"))
             or (entry.action == "refer" and entry.facts.get("number") != appeal_case)
         ]
+
+    @property
+    def _own_followers(self) -> set[str]:
+        """The ids of the later cases that the reader's firm has sent, and so can open."""
+        referring = (each.facts for each in self.timeline if each.action == "refer")
+        applicant = self.case.firm.firm_id
+        return {
+            facts.get("case_id", "")
+            for facts in referring
+            if facts.get("firm_id", applicant) == self.firm_id
+        }
+
+    @property
+    def _names_no_permit(self) -> bool:
+        """Whether the form asked which permit it replaces or ends, and got no answer."""
+        asked = (each for each in fields_of(self.type).values() if each.effect)
+        values = self.case.values
+        return any(
+            each.name not in values
+            and all(values.get(name) in allowed for name, allowed in each.shown_when.items())
+            for each in asked
+        )
 
     @property
     def _requested_by(self) -> str:
@@ -182,6 +208,7 @@ async def with_type_and_parts(
         {name: x for load in _loaders() for name, x in (await load(caller, case)).items()},
         content.versions,
         content.has_news,
+        caller.actor.firm_id,
     )
 
 

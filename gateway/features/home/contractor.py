@@ -44,7 +44,7 @@ async def show_catalogue(
     """List case types by topic, those for the user's professions first, or search them."""
     catalogue = await caller.call(ListCaseTypes(utility=caller.utility, q=q.strip()))
     own = caller.actor.professions
-    types = catalogue.items
+    types = [each for each in catalogue.items if each.is_listed]
     if not q.strip():
         types = sorted(types, key=lambda each: bool(own) and own.isdisjoint(each.professions))
     return await page(

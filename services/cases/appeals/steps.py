@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from services.cases.appeals.annulment import annul
 from services.cases.case import records
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
@@ -22,7 +23,6 @@ from services.cases.contract.types.records import ReminderSubject
 from services.cases.contract.types.registration import Appellant, Registration
 from services.cases.domain.deadlines import local_day
 from services.cases.model import Case
-from services.cases.orders.locked_order import LockedOrder
 from services.chassis.messages import Actor
 
 RESTORING = frozenset({"withdraw_appeal", "reject_appeal", "uphold_decision"})
@@ -152,17 +152,16 @@ def handle_appeal(
     if row.appeal is not None:
         row.appeal = row.appeal.model_copy(update={"reason": reason, **changes})
     sets_aside = action == "overturn_decision" and row.lifecycle != "appeal"
-    if sets_aside:
-        case.set_decision_aside()
     body = row.appeal.body if row.appeal else None
     # The applicant is owed the reasons for losing the decision. Others concern the appellant.
     shown = reason if sets_aside or not is_other else ""
     record = records.of_step(case.last_step, shown)
     if is_other and step == "withdrawn":
         _notify_person(case, "notify_of_withdrawn_appeal")
-    case.emit(AppealHandled, step=step, reason=shown, body=body, record=record)
     if sets_aside:
-        LockedOrder.end_all(case, reason)
+        annul(case, AppealHandled, reason, step=step, body=body, record=record)
+    else:
+        case.emit(AppealHandled, step=step, reason=shown, body=body, record=record)
     handle_on_appealed_case(case, action, step, reason, **changes)
 
 

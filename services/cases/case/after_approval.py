@@ -15,10 +15,17 @@ from services.cases.domain.documentation import list_items
 from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import ABANDONED
-from services.cases.domain.transitions.base import APPEALED_OR_CLOSED, APPROVED, BUILDING
+from services.cases.domain.transitions.base import (
+    APPEALED_OR_CLOSED,
+    APPROVED,
+    BUILDING,
+    TO_BE_BUILT,
+)
 from services.cases.domain.water import Water
 from services.cases.model import Case, Duty, WorkOrder
 from services.cases.store import completion, duties, identity, orders
+
+_LASTING = ("permit_for_period", "registration")
 
 
 class AfterApproval:
@@ -40,6 +47,9 @@ class AfterApproval:
             documentation_owed=tuple(each.item for each in self.checklist().owed),
             documentation_sent=row.status == "completion_reported" and row.waiting_on == "utility",
             duties_open=self.duties_open,
+            is_lasting=row.meaning in _LASTING and row.work_status in TO_BE_BUILT,
+            ended_by_staff=any(each.case is None for each in row.effects.current),
+            closed_by_ending=row.effects.closed_from is not None,
         )
 
     def checklist(self) -> Checklist:
@@ -75,14 +85,12 @@ class AfterApproval:
 
     @cached_property
     def water_left_off(self) -> bool:
-        """Whether the work has ended with the water shut off and no turn-on order placed.
+        """Whether the work has ended or is held, with the water off and no turn-on order placed.
 
         Cached, because the turn-on order is placed before the transition whose guard reads this.
         """
-        return (
-            self.row.work_status in APPEALED_OR_CLOSED
-            and Water(self._list_orders()).lacks_turn_on_order
-        )
+        has_stopped = self.row.work_status in APPEALED_OR_CLOSED or self.row.stage == "held"
+        return has_stopped and Water(self._list_orders()).lacks_turn_on_order
 
     @cached_property
     def orders_offered(self) -> bool:

@@ -7,6 +7,7 @@ from typing import Any, TypeVar
 from services.cases.case import records
 from services.cases.case.guarded import GuardedCase
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.types.parties import ClientView
 from services.cases.domain.transitions.base import IN_FORCE
 
 E = TypeVar("E", bound=CaseEvent)
@@ -16,10 +17,11 @@ def build(case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
     row, actor = case.row, case.actor
     if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
         facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
-    if row.withheld and facts.get("client"):  # letters go to the firm
-        person = None if row.withheld.client else row.first_applicant
-        facts["client"] = case.type.client(row.withheld.form(row.form)) or person
-    properties = case.type.properties(row.form)
+    # A revision or a dispensation has the properties and the client of its main case.
+    about = (None if case.type.property_field else case.main_case) or case
+    if "client" in facts and (about is not case or (row.withheld and facts["client"])):
+        facts["client"] = client_for_firm(about)
+    properties = about.type.properties(about.row.form)
     return event(
         case_id=row.id,
         revision=row.version,
@@ -45,3 +47,12 @@ def build(case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
         previous_firms=row.previous_firms,
         **facts,
     )
+
+
+def client_for_firm(case: GuardedCase) -> ClientView | None:
+    """Return the client, unless it is shielded: letters go to the firm."""
+    row = case.row
+    if not row.withheld:
+        return case.client
+    person = None if row.withheld.client else row.first_applicant
+    return case.type.client(row.withheld.form(row.form)) or person

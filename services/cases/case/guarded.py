@@ -2,30 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, datetime
 from functools import cached_property
 from itertools import takewhile
-from typing import Any, Self
+from typing import Self
 
 from services.cases.case.after_approval import AfterApproval
+from services.cases.case.form_problems import find_problems
 from services.cases.catalogue.approval import approval_of, work_for
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.comparison import requires_renewal
-from services.cases.catalogue.corrections import correction_of
+from services.cases.catalogue.corrections import correction_of, effect_of
 from services.cases.contract.types.approvals import Approval
-from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.duties import DutyTerms
-from services.cases.contract.types.enums import OrderKind, Texts
-from services.cases.contract.types.forms import FieldProblem
+from services.cases.contract.types.enums import Effect, OrderKind, Texts
 from services.cases.contract.types.parties import ClientView
 from services.cases.contract.types.registration import Registration
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at, local_day
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
-from services.cases.domain.references import can_be_referred_to
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.model import Case, CaseHistory
@@ -33,7 +30,6 @@ from services.cases.store import (
     access,
     case_types,
     cases,
-    documents,
     firm_requests,
     freezes,
     letters,
@@ -52,6 +48,7 @@ class GuardedCase:
         self.work, self.row = work, row
         self.actor = actor or work.actor
         self._named: dict[str, Case | None] = {}
+        self._main: dict[str, Case | None] = {}
         self.urgent_order = False
         """Whether the order being placed is urgent, even if the case is not."""
         self.registered: Registration | None = None
@@ -96,6 +93,7 @@ class GuardedCase:
             status_before=row.work_status if row.status == "appealed" else None,
             appeal=stored.appeal if row.lifecycle == "appeal" else own_appeal,
             appeal_prepared=stored.appeal_prepared or bool(row.appeal and row.appeal.prepared_at),
+            reversal_announced=bool(row.decision and row.decision.reversal),
             urgent=stored.urgent or self.urgent_order,
             only_accepted=self.actor.audience == "operator" and self._is_only_accepted(),
         )
@@ -109,7 +107,7 @@ class GuardedCase:
         its_appeal = appealed.appeal if appealed else None
         newer = self.newer_type if by_firm else None
         definition = self.type.definition
-        problems = self.find_problems() if by_firm and row.status == "draft" else []
+        problems = find_problems(self) if by_firm and row.status == "draft" else []
         urgent = self.type.is_urgent(row.form)
         restrictions = (
             freezes.find_hindrances(work, row, self.actor, self.related)
@@ -191,6 +189,12 @@ class GuardedCase:
         )
 
     @property
+    def is_statement(self) -> bool:
+        """Whether the case is answered with a statement, from which an application can continue."""
+        approval = self.approval if self.row.decision else None
+        return approval is not None and approval.meaning == "statement"
+
+    @property
     def work_terms(self) -> WorkTerms | None:
         """The orders and final documentation that follow the approval; None if no work does."""
         terms, approval = self._work_of_type, self.approval
@@ -265,55 +269,33 @@ class GuardedCase:
         as_applicant = replace(self.context, on_behalf=True)
         return self.row.may_be_appealed and lifecycle.is_open(as_applicant, "appeal")
 
-    def find_problems(self) -> list[FieldProblem]:
-        """Return the form's missing or incomplete answers and unusable files or references."""
-        row, shown = self.row, self.type.visible(self.row.form)
-        return [
-            *self.type.find_problems(row.form, row.unfinished),
-            *self.find_reference_problems(shown),
-            *self._file_problems(self.type.attachments(shown)),
-        ]
-
-    def find_reference_problems(self, shown: dict[str, Any]) -> Iterator[FieldProblem]:
-        """Yield a problem for each referenced case that is hidden or has the wrong status."""
-        for field in self.type.fields.values():
-            if field.type != "case" or field.name not in shown:
-                continue
-            if code := _reference_problem(self._find_named(shown[field.name]), field):
-                step = self.type.definition.step_of(field.name)
-                yield FieldProblem(field=field.name, code=code, step=step)
-
-    def _find_named(self, number: str) -> Case | None:
+    def find_named(self, number: str) -> Case | None:
         """Return the visible case with this number, caching the lookup."""
         if number not in self._named:
             self._named[number] = cases.find_by_number(self.work, number)
         return self._named[number]
 
-    def _file_problems(self, attached: dict[str, FieldView]) -> Iterator[FieldProblem]:
-        """Yield a problem for each attachment that was rejected or has a disallowed media type.
-
-        A file uploaded as the field's own kind was already checked by the documents service.
-        """
-        found = documents.find(self.work.session, self.row.id, attached)
-        for document_id, document in found.items():
-            field = attached[document_id]
-            allowed = {None, "", *field.accept}
-            if document.state == "rejected":
-                code = "document_rejected"
-            elif document.kind != field.kind and document.media_type not in allowed:
-                code = "media_type_not_allowed"
-            else:
-                continue
-            step = self.type.definition.step_of(field.name)
-            facts = {"document_id": document_id, "filename": document.filename}
-            if document.reason:
-                facts["reason"] = document.reason
-            yield FieldProblem(field=field.name, code=code, step=step, facts=facts)
-
     def find_followed_case(self) -> Case | None:
         """Return the visible case that the form refers to, or None."""
         number = self.row.form.get(self.type.case_field)
-        return self._find_named(number) if number else None
+        return self.find_named(number) if number else None
+
+    @property
+    def effect(self) -> Effect | None:
+        """What this case does to the case that its form names."""
+        return effect_of(self.type)
+
+    @property
+    def main_case(self) -> GuardedCase | None:
+        """The case that this submitted case has an effect on, whoever may see it."""
+        row = self.row
+        number = row.form.get(self.type.case_field) if row.submitted_at and self.effect else None
+        if number and number not in self._main:
+            self._main[number] = cases.find_named(self.work.session, row.utility, number)
+        named = self._main[number] if number else None
+        return (
+            GuardedCase(self.work, named) if named and row.id in named.effects.followers else None
+        )
 
     def find_appealed_case(self) -> Case | None:
         """Return the case whose pending appeal this case is, or None."""
@@ -360,13 +342,3 @@ class GuardedCase:
             return None
         letter = letters.find_open(self.work.session, self.row.id)
         return letter.closing_announced_for if letter else None
-
-
-def _reference_problem(named: Case | None, field: FieldView) -> str:
-    if named is None:
-        return "case_unknown"
-    if field.refers_to and not can_be_referred_to(
-        named.status, field.refers_to, may_be_appealed=named.may_be_appealed
-    ):
-        return f"case_not_{field.refers_to}"
-    return ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from services.cases.case import obligations
+from services.cases.case import drawings, obligations
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.receipt import stated_answers
 from services.cases.contract.operations.decisions import ProposeDecision
@@ -36,6 +36,8 @@ def permit(case: GuardedCase, start_by: datetime | None, conditions: int = 0) ->
     return PermitSummary(
         approval=case.approval,
         answers=answers(case),
+        drawings=drawings.for_letter(case),
+        held_by=[x.case.number or "" for x in case.row.effects.holds if x.case and terms],
         documentation=[each.label for each in parts if each.required],
         optional_documentation=[each.label for each in parts if not each.required],
         conditions_to_document=conditions if terms else 0,

@@ -185,7 +185,7 @@ class LockedCase(VisibleCase):
         it.
 
         In order of priority: the utility if a question is open, the firm if it must fix something,
-        and the utility if a redelivered documentation item awaits another check.
+        and the utility if it has something to check or settle.
         """
         row = self.row
         if lifecycle.waiting_on(row.lifecycle, row.status) != "nobody":
@@ -200,6 +200,10 @@ class LockedCase(VisibleCase):
             row.waiting_on = "firm"
         elif row.status in TO_BE_BUILT and (since := self.after_approval.redelivered_at):
             row.waiting_on, row.due_at = "utility", since
+        elif row.stage == "held" and (approved := row.effects.to_review):
+            row.waiting_on, row.due_at = "utility", approved.at
+        elif row.decision and (notice := row.decision.reversal) and notice.respond_by:
+            row.waiting_on, row.due_at = "utility", end_of_day(notice.respond_by)
 
     def _set_turn(self) -> None:
         """Set `waiting_on` to the side that must act in the new status."""

@@ -36,6 +36,22 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
                 _add(case, terms, _first_day(case, terms))
 
 
+def restore(case: GuardedCase) -> None:
+    """Create again what was deleted when the permit ended, with the original deadlines."""
+    row = case.row
+    approved_on = local_day(row.decided_at or case.work.now)
+    for terms in case.duty_terms:
+        begun = approved_on if terms.follows == "approval" else row.completed_on
+        known = [duty for duty in case.after_approval.duties if duty.terms.code == terms.code]
+        is_over = terms.is_the_work and row.completed_on is not None
+        if begun is None or is_over or any(duty.answered_at is None for duty in known):
+            continue
+        if known:
+            repeat(case, max(known, key=lambda duty: duty.due_on))
+        else:
+            _add(case, terms, _first_day(case, terms, begun))
+
+
 def list_from_approval(case: GuardedCase) -> list[tuple[DutyTerms, datetime]]:
     """Return the obligations that an approval gives, with their deadlines, also for a proposal."""
     stored = sorted(case.after_approval.duties, key=lambda each: each.due_at)
@@ -47,8 +63,8 @@ def list_from_approval(case: GuardedCase) -> list[tuple[DutyTerms, datetime]]:
     ]
 
 
-def _first_day(case: GuardedCase, terms: DutyTerms) -> date:
-    begun = case.row.completed_on or local_day(case.work.now)
+def _first_day(case: GuardedCase, terms: DutyTerms, begun: date | None = None) -> date:
+    begun = begun or case.row.completed_on or local_day(case.work.now)
     named = case.type.visible(case.row.form).get(terms.counted_from)
     return first_day(terms, begun, date.fromisoformat(named) if named else None)
 

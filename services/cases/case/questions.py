@@ -69,6 +69,13 @@ def _left_by_closing(case: LockedCase) -> list[Question]:
     ]
 
 
+def _left_by_ending(case: LockedCase) -> list[Question]:
+    return [
+        Question("water_off", [x.changed_at for x in Water(_orders(case)).off if x.is_left_off]),
+        Question("orders_cancelled", [(x.id, x.starts_at) for x in list_ending_with(case)]),
+    ]
+
+
 def _left_by_completing(case: LockedCase) -> list[Question]:
     placed = _orders(case)
     water = Water(placed)
@@ -85,5 +92,6 @@ _ASK: dict[str, Callable[[LockedCase], list[Question]]] = {
     "dispensation": lambda case: [Question("dispensation_open", case.needs_decision)],
     "approvers": _approvers,
     "left_by_closing": _left_by_closing,
+    "left_by_ending": _left_by_ending,
     "left_by_completing": _left_by_completing,
 }

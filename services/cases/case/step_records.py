@@ -61,6 +61,11 @@ def with_deadline(record: CaseRecord, due_at: datetime | None) -> CaseRecord:
     return record.model_copy(update={"facts": list(_facts(facts))})
 
 
+def with_codes(record: CaseRecord, codes: Mapping[str, str]) -> CaseRecord:
+    """Return the record with the codes that choose sentences of its letter."""
+    return record.model_copy(update={"facts": [(name, _same(x)) for name, x in codes.items()]})
+
+
 def _of_step(step: CaseHistory, order: WorkOrder | None) -> CaseRecord:
     text = _details(order) if order and step.action in ("order_work", "order_change") else ""
     record = records.of_step(step, text).model_copy(update={"facts": list(_facts(step.facts))})

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from services.cases.case import deemed_grant, done_report, versions
+from services.cases.case import deemed_grant, done_report, drawings, events
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
@@ -19,6 +19,7 @@ from services.cases.case.own_reference import (
     without_reference,
 )
 from services.cases.case.plugins import PLUGINS
+from services.cases.case.rows import shared_fields
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.comparison import newer_version
 from services.cases.catalogue.orders import order_kinds
@@ -27,7 +28,7 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.types.absences import AbsenceView
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.appeals import AppealView
-from services.cases.contract.types.case import CaseRow, CaseView, MatchedAnswer
+from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.deficiencies import PreparedLetter
 from services.cases.contract.types.duties import DutyView
@@ -35,7 +36,7 @@ from services.cases.contract.types.exemptions import ExemptionView
 from services.cases.contract.types.firm_requests import FirmRequestView, TimeLimit
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
-from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
+from services.cases.contract.types.parties import CaseLink, ClientView, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
 from services.cases.domain import lifecycle, time_limits
 from services.cases.domain.guard_context import GuardContext
@@ -44,7 +45,7 @@ from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED, BUILDING, IN_FORCE
 from services.cases.domain.water import Water
 from services.cases.domain.withheld import shown_to
-from services.cases.model import Absence, Case, WorkOrder, Zone
+from services.cases.model import Absence, WorkOrder, Zone
 from services.cases.store import (
     absences,
     access,
@@ -62,7 +63,6 @@ from services.cases.store import (
     utility_rules,
     zones,
 )
-from services.cases.store.list_rows import ListedCase
 
 
 class VisibleCase(GuardedCase):
@@ -89,7 +89,8 @@ class VisibleCase(GuardedCase):
         appeal = self.row.appeal
         if appeal and appeal.registered_for == "other_party" and self.by_firm:
             # The letter to the appeal body is an entry of the other party's case.
-            is_set_aside = appeal.settled_at and not self.row.decision
+            is_lost = appeal.outcome in ("rejected", "upheld")
+            is_set_aside = appeal.settled_at and not self.row.decision and not is_lost
             reason = appeal.reason if is_set_aside else ""
             return appeal.model_copy(update={"letter": "", "reason": reason})
         return appeal
@@ -164,7 +165,7 @@ class VisibleCase(GuardedCase):
             origin=row.origin,
             channel=row.channel,
             properties=self.type.properties(row.form),
-            client=self.client or row.addressee,
+            client=self.client or row.addressee or self._client_of_main_case(),
             ex_officio=row.is_ex_officio,
             deemed_grant=grant,
             deemed_at=grant.at if grant else None,
@@ -207,6 +208,10 @@ class VisibleCase(GuardedCase):
             exemptions=self._exemptions() if related.exemptions else [],
             continues=cases.get_link(session, row.continues),
             follows=self._followed(),
+            effect=self.effect,
+            effects=row.effects.current,
+            drawings=drawings.current(self),
+            replaces_drawings=drawings.replaces(self),
             unread=self._count_unread() if related.messages else 0,
         )
 
@@ -240,6 +245,10 @@ class VisibleCase(GuardedCase):
         actions = lifecycle.available_actions(replace(context, on_behalf=True))
         more_time = [ActionView(name="request_more_time", enabled=True)] if limit else []
         return [*(each for each in actions if each.name != "order_work"), *more_time]
+
+    def _client_of_main_case(self) -> ClientView | None:
+        main = None if self.type.property_field or not self.find_followed_case() else self.main_case
+        return events.client_for_firm(main) if main else None
 
     def _followed(self) -> CaseLink | None:
         followed = self.find_followed_case()
@@ -343,59 +352,3 @@ class VisibleCase(GuardedCase):
 
     def _count_unread(self) -> int:
         return dialogue.count_unread(self.work.session, self.actor, self.row.id)
-
-
-def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
-    """Return the view fields that case lists and the case page have in common."""
-    return {
-        "case_id": case.id,
-        "number": case.number,
-        "type": case.type,
-        "type_title": case.type_title,
-        "title": case.title,
-        "status": case.status,
-        "stage": case.stage,
-        "meaning": case.meaning,
-        "waiting_on": case.waiting_on,
-        "question": case.asked_at is not None,
-        "noted": case.status == "approved"
-        and case.case_class == "notice"
-        and not case.has_decision,
-        "firm": case.firm,
-        "applicant": case.applicant,
-        "place": case.place,
-        "customer": case.customer,
-        "own_reference": case.own_reference,
-        "fitter": case.fitter,
-        "zone": case.zone,
-        "caseworker": case.caseworker,
-        "submitted_at": case.submitted_at,
-        "expected_by": case.expected_by,
-        "due_at": case.due_at,
-        "updated_at": case.updated_at,
-        "version": case.version,
-        "version_token": versions.token_of(case),
-        "urgent": case.urgent,
-        "edited": case.last_edit if case.status == "draft" else None,
-    }
-
-
-def case_row(case: ListedCase, matched: Sequence[MatchedAnswer] = ()) -> CaseRow:
-    """Build a list row, flagged if the other side changed the case since it was last viewed."""
-    news_at, seen_at, proposal = case.news_at, case.seen_at, case.proposal
-    return CaseRow(
-        **shared_fields(case),
-        deemed_at=case.deemed_at,
-        zone_name=case.zone_name or "",
-        unread=case.unread,
-        news=news_at is not None and (seen_at is None or seen_at < news_at),
-        tasks=case.tasks or [],
-        found_in=" · ".join(each.value for each in matched),
-        matched_answers=list(matched),
-        found_in_message=case.found_in_message,
-        proposed_outcome=proposal.outcome
-        if proposal and case.status == "awaiting_approval"
-        else None,
-        objection_kinds=list(case.objection_kinds),
-        proposal_returned=bool(proposal and proposal.returned),
-    )

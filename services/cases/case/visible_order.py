@@ -96,6 +96,7 @@ class VisibleOrder:
             number=row.number,
             case=CaseLink(case_id=row.case_id, number=row.case_number),
             firm=row.firm,
+            is_held=row.is_held,
             firm_suspended=row.shows_suspension_to(self.work.actor),
             contact=row.contact,
             kind=row.kind,

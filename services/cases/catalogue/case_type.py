@@ -310,6 +310,7 @@ class CaseType:
             "handling_time",
             "fee",
             "has_approval",
+            "effect",
         }
         opens_at = _later(self.definition.opens_at, utility_opens_at)
         return {

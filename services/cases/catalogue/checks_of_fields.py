@@ -88,7 +88,7 @@ def _type_specific_keys(field: FieldView, source: Any, path: Path) -> Iterator[F
             yield fault("stands_twice", source, (*path, "choices"), name=value)
     if (field.type == "attachment") != bool(field.kind):
         yield fault("kind_misplaced", source, path)
-    if (field.type == "case") != bool(field.refers_to):
+    if (field.type == "case") != bool(field.refers_to) or (field.effect and not field.refers_to):
         yield fault("refers_misplaced", source, path)
     if field.touches and (field.type != "yes_no" or "columns" in path):
         yield fault("touches_misplaced", source, path)

@@ -16,7 +16,7 @@ from services.cases.contract.types.enums import ChangeKind
 from services.cases.contract.types.publishing import NewerVersion, TypeChange
 
 COMPARED_ATTRIBUTES: Mapping[ChangeKind, tuple[str, ...]] = {
-    "type_changed": ("type", "whole", "kind", "accept", "refers_to", "touches", "role"),
+    "type_changed": ("type", "whole", "kind", "accept", "refers_to", "effect", "touches", "role"),
     "conditions_changed": ("shown_when", "required_when"),
     "choices_changed": ("choices", "columns"),
     "limits_changed": ("minimum", "maximum", "max_length", "unit", "fewest", "most"),

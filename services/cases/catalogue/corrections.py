@@ -6,6 +6,7 @@ from functools import cache
 
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
+from services.cases.contract.types.enums import Effect
 
 
 @cache
@@ -20,3 +21,10 @@ def correction_of(version: CaseType) -> CaseType | None:
         None if version.definition.approval else included_types().get(version.definition.code)
     )
     return included if included and included.definition.approval else None
+
+
+def effect_of(version: CaseType) -> Effect | None:
+    """Return what a case of this version does to the case that it names."""
+    source = correction_of(version) or version
+    field = source.fields.get(source.case_field) if version.case_field else None
+    return field.effect if field else None

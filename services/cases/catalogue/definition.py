@@ -47,6 +47,8 @@ class CaseTypeDefinition(Message):
     the form.
     """
     private: bool = False
+    is_listed: bool = True
+    """Whether the portal's pages offer the type for a new case."""
     opens_at: datetime | None = None
     closes_at: datetime | None = None
     manual: str = Field(pattern=r"^/hjelp/[a-z0-9-]+$")

@@ -44,6 +44,7 @@ meter_fitted:
     nn: Oppgi målarnummeret på saka, og meld arbeidet ferdig. Blir målaren ikkje montert innan fristen, må han leverast tilbake.
     en: Give the meter's number on the case, and report the work complete. A meter that is not fitted in time must be returned.
 loaned_meter_returned:
+  outlives_permit: true
   label: {nb: Byggevannmåleren leveres tilbake, nn: Byggjevassmålaren blir levert tilbake, en: The building water meter is returned}
   help:
     nb: Lever måleren til vannverket, og send en melding om vannmåler med «Innlevering av måler» og siste avlesning. Skriv saksnummeret til den meldingen her.

@@ -38,6 +38,7 @@ class Prefill(Message):
     """The content of prefill.yaml, which documents each key."""
 
     reference: list[str]
+    not_continued: list[str]
     firm: dict[str, Literal["name", "orgnr"]]
     firm_rows: str
     person: PersonFields

@@ -1,7 +1,7 @@
 # What a new draft starts with, by role; fields that a form lacks are skipped. This file is not part of a case type's
 # version, because it does not affect what a case must contain.
 
-# Copied from the case that the new draft follows up: location and client.
+# Copied from the case that the new draft follows up: location, client, references and firms.
 reference:
   - properties
   - place_description
@@ -13,6 +13,13 @@ reference:
   - owner_mobile
   - subscriber_is_owner
   - subscriber_name
+  - owner_contact
+  - building_case
+  - own_reference
+  - firms
+
+# An application that continues from a statement also gets its technical answers, except these.
+not_continued: [stage]
 
 # Copied from the applicant firm, if it is itself a plumbing firm.
 firm:

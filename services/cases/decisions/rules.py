@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from services.cases.contract.errors import ConditionsMissing
-from services.cases.contract.types.decisions import DecisionView, ProposalView
+from services.cases.contract.types.decisions import DecisionView, ProposalView, Reversal
+from services.cases.domain.deadlines import local_day
 from services.cases.domain.transitions.base import APPROVED
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -61,3 +62,17 @@ def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:
     wording = {"text", "conditions", "undocumented", "legal_basis"}
     if before.model_dump(include=wording) == after.model_dump(include=wording):
         raise InvalidRequest(errors=[FieldError(field="text", code="unchanged")])
+
+
+def ensure_may_reverse(reversal: Reversal, *, is_unposted: bool) -> None:
+    """Raise InvalidRequest unless the ground holds and the applicant has been able to comment.
+
+    A decision in the portal has reached the firm as soon as it is made.
+    """
+    if reversal.ground == "not_notified" and not is_unposted:
+        raise InvalidRequest(errors=[FieldError(field="ground", code="already_notified")])
+    if reversal.ground in ("no_detriment", "not_notified") or reversal.notice_omitted:
+        return
+    if reversal.respond_by is None or local_day(reversal.at) <= reversal.respond_by:
+        code = "notice_running" if reversal.respond_by else "notice_missing"
+        raise InvalidRequest(errors=[FieldError(field="notice_omitted", code=code)])

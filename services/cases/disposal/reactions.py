@@ -18,6 +18,8 @@ from services.documents.contract.events import DisposalOrdered
 def on_disposal_ordered(event: DisposalOrdered, work: Work) -> None:
     """Delete the case, unless it has changed, has an open obligation or a running follow-up.
 
+    A case with an effect on another is retained as long as that one.
+
     Records that the archive lacks are published instead, and a new order follows their hand-over.
     """
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
@@ -25,6 +27,8 @@ def on_disposal_ordered(event: DisposalOrdered, work: Work) -> None:
         return
     case = lock_as_system(work, row)
     if case.after_approval.duties_open or store.has_running_follow_up(work.session, row.id):
+        return
+    if case.main_case:  # it has the main case's drawings, or the reason why its permit ended
         return
     if lacking := _not_archived(case, event.sources):
         case.emit(JournalRestated, records=lacking)

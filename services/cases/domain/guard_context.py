@@ -95,5 +95,11 @@ class GuardContext:
     """Whether all final documentation has been delivered to the utility."""
     duties_open: bool = False
     """Whether the firm has unfulfilled permit obligations."""
+    reversal_announced: bool = False
+    is_lasting: bool = False
+    """Whether the case is an open permit for a period, or a registration."""
+    ended_by_staff: bool = False
+    closed_by_ending: bool = False
+    """Whether the case was closed because its permit was replaced or ended."""
     expires_at: datetime | None = None
     """When the draft will be deleted, once the firm has been warned."""

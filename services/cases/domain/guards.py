@@ -71,27 +71,20 @@ def _firm_role(*standings: Standing, roles: Sequence[str] = FIRM_WRITERS) -> Gua
     return Guard(role.reason, check)
 
 
+def _requires(fact: Callable[[GuardContext], object], action: str, reason: str) -> Guard:
+    """Build a guard that refuses with ActionNotOpen unless the fact holds."""
+
+    def check(context: GuardContext) -> Refusal | None:
+        if fact(context):
+            return None
+        return ActionNotOpen(action=action, status=context.status, reason=reason)
+
+    return Guard(reason, check)
+
+
 def _firm_approved(context: GuardContext) -> Refusal | None:
     approved = context.actor.firm_approved or context.on_behalf
     return None if approved and not context.restrictions.firm_stopped else FirmNotApproved()
-
-
-def _is_persons(context: GuardContext) -> Refusal | None:
-    if context.is_persons:
-        return None
-    return ActionNotOpen(action="cancel_registration", status=context.status, reason="has_firm")
-
-
-def _not_fulfilled(context: GuardContext) -> Refusal | None:
-    if context.stage != "fulfilled":
-        return None
-    return ActionNotOpen(action="reopen", status=context.status, reason="fulfilled")
-
-
-def _never_decided(context: GuardContext) -> Refusal | None:
-    if not context.has_earlier_decision:
-        return None
-    return ActionNotOpen(action="cancel_registration", status=context.status, reason="was_decided")
 
 
 def _profession_allowed(context: GuardContext) -> Refusal | None:
@@ -178,12 +171,6 @@ def _closing_announced(context: GuardContext) -> Refusal | None:
     return ClosingNotAnnounced(closes_after=after)
 
 
-def _no_time_request(context: GuardContext) -> Refusal | None:
-    if not context.time_requested:
-        return None
-    return ActionNotOpen(action="close_unanswered", status=context.status, reason="time_requested")
-
-
 def _may_appeal(context: GuardContext) -> Refusal | None:
     return None if context.may_appeal else NothingToAppeal()
 
@@ -221,58 +208,9 @@ def _no_separate_appeal_case(context: GuardContext) -> Refusal | None:
     return AppealElsewhere(state=context.appeal) if context.appeal_case_open else None
 
 
-def _work_not_started(context: GuardContext) -> Refusal | None:
-    started = ActionNotOpen(action="report_start", status=context.status, reason="already_started")
-    return started if context.started else None
-
-
-def _only_accepted(context: GuardContext) -> Refusal | None:
-    if context.only_accepted:
-        return None
-    return ActionNotOpen(action="reopen_notice", status=context.status, reason="nothing_to_undo")
-
-
-def _orders_offered(context: GuardContext) -> Refusal | None:
-    if context.orders_offered:
-        return None
-    return ActionNotOpen(action="order_work", status=context.status, reason="orders_off")
-
-
-def _orders_placed(context: GuardContext) -> Refusal | None:
-    if not context.orders_first:
-        return None
-    return ActionNotOpen(action="report_start", status=context.status, reason="order_first")
-
-
-def _water_left_off(context: GuardContext) -> Refusal | None:
-    if context.water_left_off:
-        return None
-    return ActionNotOpen(action="order_work", status=context.status, reason="water_is_on")
-
-
-def _work_follows(context: GuardContext) -> Refusal | None:
-    if context.work_follows:
-        return None
-    return ActionNotOpen(action="work", status=context.status, reason="no_work")
-
-
-def _documentation_unsent(context: GuardContext) -> Refusal | None:
-    if not context.documentation_sent:
-        return None
-    return ActionNotOpen(
-        action="deliver_final_documentation", status=context.status, reason="documentation_sent"
-    )
-
-
 def _documentation_complete(context: GuardContext) -> Refusal | None:
     owed = context.documentation_owed
     return DocumentationIncomplete(items=list(owed)) if owed else None
-
-
-def _duties_open(context: GuardContext) -> Refusal | None:
-    if context.duties_open:
-        return None
-    return ActionNotOpen(action="answer_duty", status=context.status, reason="no_duties")
 
 
 def _lapse_due(context: GuardContext) -> Refusal | None:
@@ -294,9 +232,11 @@ GUARDS: dict[str, Guard] = {
     "is_caseworker": _role("caseworker"),
     "is_approver": _role("approver"),
     "handles_cases": _HANDLES_CASES,
-    "is_persons": Guard("has_firm", _is_persons),
-    "not_fulfilled": Guard("fulfilled", _not_fulfilled),
-    "never_decided": Guard("was_decided", _never_decided),
+    "is_persons": _requires(lambda x: x.is_persons, "cancel_registration", "has_firm"),
+    "not_fulfilled": _requires(lambda x: x.stage != "fulfilled", "reopen", "fulfilled"),
+    "never_decided": _requires(
+        lambda x: not x.has_earlier_decision, "cancel_registration", "was_decided"
+    ),
     "checks_documentation": _role("caseworker", "approver", "zone_operator"),
     "firm_approved": Guard("firm_not_approved", _firm_approved),
     "profession_allowed": Guard("profession_not_allowed", _profession_allowed),
@@ -310,7 +250,9 @@ GUARDS: dict[str, Guard] = {
     "form_complete": Guard("form_incomplete", _form_complete),
     "not_own_proposal": Guard("own_proposal", _not_own_proposal),
     "limit_running": Guard("limit_passed", _limit_running),
-    "no_time_request": Guard("time_requested", _no_time_request),
+    "no_time_request": _requires(
+        lambda x: not x.time_requested, "close_unanswered", "time_requested"
+    ),
     "closing_announced": Guard("closing_not_announced", _closing_announced),
     "decided": Guard("no_decision", _decided),
     "may_appeal": Guard("nothing_to_appeal", _may_appeal),
@@ -320,15 +262,30 @@ GUARDS: dict[str, Guard] = {
     "appeal_admitted": Guard("appeal_late", _appeal("in_time", "admitted", "sent_on")),
     "appeal_prepared": Guard("appeal_not_prepared", _appeal_prepared),
     "appeal_sent_on": Guard("appeal_not_sent_on", _appeal("sent_on")),
-    "work_not_started": Guard("already_started", _work_not_started),
-    "only_accepted": Guard("nothing_to_undo", _only_accepted),
-    "orders_offered": Guard("orders_off", _orders_offered),
-    "orders_placed": Guard("order_first", _orders_placed),
-    "water_left_off": Guard("water_is_on", _water_left_off),
-    "work_follows": Guard("no_work", _work_follows),
-    "documentation_unsent": Guard("documentation_sent", _documentation_unsent),
+    "work_not_started": _requires(lambda x: not x.started, "report_start", "already_started"),
+    "only_accepted": _requires(lambda x: x.only_accepted, "reopen_notice", "nothing_to_undo"),
+    "orders_offered": _requires(lambda x: x.orders_offered, "order_work", "orders_off"),
+    "orders_placed": _requires(lambda x: not x.orders_first, "report_start", "order_first"),
+    "water_left_off": _requires(lambda x: x.water_left_off, "order_work", "water_is_on"),
+    "work_follows": _requires(lambda x: x.work_follows, "work", "no_work"),
+    "documentation_unsent": _requires(
+        lambda x: not x.documentation_sent, "deliver_final_documentation", "documentation_sent"
+    ),
     "documentation_complete": Guard("documentation_incomplete", _documentation_complete),
-    "duties_open": Guard("no_duties", _duties_open),
+    "duties_open": _requires(lambda x: x.duties_open, "answer_duty", "no_duties"),
+    "held": _requires(lambda x: x.stage == "held", "release_hold", "nothing_to_undo"),
+    "not_held": _requires(lambda x: x.stage != "held", "work", "held"),
+    "orders_not_held": _requires(lambda x: x.stage != "held" or x.water_left_off, "work", "held"),
+    "permit_runs": _requires(
+        lambda x: x.stage not in ("replaced", "ended") and (x.is_lasting or x.duties_open),
+        "end_permit",
+        "no_permit",
+    ),
+    "ended_by_staff": _requires(lambda x: x.ended_by_staff, "restore_permit", "nothing_to_undo"),
+    "not_closed_by_ending": _requires(lambda x: not x.closed_by_ending, "reopen", "permit_ended"),
+    "reversal_announced": _requires(
+        lambda x: x.reversal_announced, "drop_reversal", "nothing_to_undo"
+    ),
     "lapse_due": Guard("not_yet", _lapse_due),
     "draft_expired": Guard("not_yet", _draft_expired),
 }

@@ -4,6 +4,8 @@ status.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import Status, WaitingOn
@@ -11,6 +13,7 @@ from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.guards import first_failing_guard
 from services.cases.domain.transitions.appealing import APPEAL_AS_CASE, APPEALABLE, appeal_on_case
 from services.cases.domain.transitions.base import (
+    APPROVED,
     BUILDING,
     DECIDED,
     HANDLED,
@@ -19,7 +22,7 @@ from services.cases.domain.transitions.base import (
     Transition,
 )
 from services.cases.domain.transitions.deciding import DECISION, STATEMENT, delay_transitions
-from services.cases.domain.transitions.deficiency import DEFICIENCY
+from services.cases.domain.transitions.deficiency import DEFICIENCY, supplement_unrequested
 from services.cases.domain.transitions.ending import (
     CLOSE_BUILT,
     LAPSING,
@@ -30,6 +33,7 @@ from services.cases.domain.transitions.ending import (
 )
 from services.cases.domain.transitions.intake import APPEAL_GUARDS, intake, reassign, withdraw
 from services.cases.domain.transitions.repairing import REPAIR
+from services.cases.domain.transitions.revising import EFFECTS, REVERSING
 from services.cases.domain.transitions.working import (
     ACCEPTING,
     ACCEPTING_BY_RULE,
@@ -47,6 +51,9 @@ _ANSWERED: tuple[Transition, ...] = (
     *LAPSING,
     *WORKING,
     *DUTIES,
+    *REVERSING,
+    *EFFECTS,
+    replace(supplement_unrequested(*APPROVED, *BUILDING), beside_appeal=True),
     CLOSE_BUILT,
     *undo_closing(*DECIDED, *BUILDING),
 )

@@ -24,6 +24,7 @@ REFERABLE: dict[Referable, frozenset[Status]] = {
     "open": HANDLED | APPROVED,
     "approved": APPROVED,
     "decided": APPROVED | {"refused", "dismissed"},
+    "permit": APPROVED | {"closed", "appealed"},
 }
 """Statuses that satisfy each `refers_to` value.
 

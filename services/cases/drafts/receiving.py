@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from services.cases.appeals.steps import start_appeal_by_case
 from services.cases.case import deemed_grant
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.receipt import answers_for_receipt
-from services.cases.contract.events.life import CaseFollowed, CaseReceived
-from services.cases.contract.types.parties import CaseLink
+from services.cases.contract.events.life import CaseReceived
 from services.cases.domain.zones import FALLBACK
+from services.cases.effects.references import lock_followed_case, refer
 from services.cases.model.journal import JournalBacklog
 from services.cases.store import cases, orders, zones
 from services.chassis.messages import Actor
@@ -55,26 +54,3 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
         client=case.client,
         document_ids=list(filenames),
     )
-
-
-def lock_followed_case(case: LockedCase) -> LockedCase | None:
-    """Lock the case that this case's form refers to; return None if there is none."""
-    followed = case.find_followed_case()
-    if followed is None:
-        return None
-    case.work.session.refresh(followed, with_for_update=True)
-    return LockedCase(case.work, followed)
-
-
-def refer(followed: LockedCase, case: LockedCase) -> None:
-    """Record the new case in the timeline of the case that it refers to, and start an appeal there
-    or publish `CaseFollowed`.
-    """
-    row = case.row
-    facts = {"case_id": row.id, "number": row.number, "type_title": row.type_title}
-    followed.note("refer", facts)
-    if row.lifecycle == "appeal" and followed.can_be_appealed:
-        start_appeal_by_case(followed, case)
-    else:
-        link = CaseLink(case_id=row.id, number=row.number)
-        followed.emit(CaseFollowed, following=link, following_title=row.type_title)

@@ -20,7 +20,7 @@ from services.cases.fees.model import FeeLine
 from services.cases.fees.rules import WASTED_TRIP_TITLE, case_item, order_item, with_vat
 from services.cases.model import Case, CaseHistory, WorkOrder
 from services.cases.model.read_models import current_firm
-from services.cases.store import case_types
+from services.cases.store import case_types, cases
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -110,8 +110,7 @@ def _municipality(session: Session, case: Case) -> str:
         if properties := case_type.properties(case.form):
             return properties[0].kommunenr
         number = case.form.get(case_type.case_field) if case.submitted_at else None
-        named = select(Case).where(Case.utility == case.utility, Case.number == number)
-        followed = session.scalar(named) if number else None
+        followed = cases.find_named(session, case.utility, number) if number else None
         if followed is None:
             return ""
         properties = case_types.get(session, followed.type, followed.type_version).properties(

@@ -41,8 +41,9 @@ from services.cases.contract.types.parties import (
     PartyRight,
     PersonRef,
 )
+from services.cases.domain.effects import Effects, SentDrawings
 from services.cases.domain.roles import Roles
-from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
+from services.cases.domain.transitions.base import APPROVED, EX_OFFICIO, IN_FORCE, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
 from services.cases.model.base import Base, Json
@@ -59,6 +60,8 @@ from services.cases.model.case_indexes import (
 from services.cases.model.read_models import current_firm, current_name
 from services.chassis.db.planned import PLANNED
 from services.chassis.messages import Actor
+
+_NO_EFFECTS = Effects()
 
 
 class Case(Base):
@@ -202,6 +205,8 @@ class Case(Base):
     )
     """Decisions superseded by a reopening or an appeal, oldest first."""
     appeal: Mapped[AppealView | None] = mapped_column(Json(AppealView))
+    stored_effects: Mapped[Effects | None] = mapped_column("effects", Json(Effects))
+    sent_drawings: Mapped[SentDrawings | None] = mapped_column(Json(SentDrawings))
     intake_rules: Mapped[IntakeRules | None] = mapped_column(Json(IntakeRules))
     """The rules that matched when the case was received; None if none did."""
     accepted_by_rule: Mapped[RuleRef | None] = mapped_column(Json(RuleRef))
@@ -236,6 +241,11 @@ class Case(Base):
     def form_for(self, actor: Actor) -> dict[str, Any]:
         """Return the answers that the actor may see."""
         return withheld_from(actor, self.withheld).form(self.form)
+
+    @property
+    def effects(self) -> Effects:
+        """What other cases do to this one; `effects/refresh.py` keeps it current."""
+        return self.stored_effects or _NO_EFFECTS
 
     @property
     def roles(self) -> Roles:
@@ -274,6 +284,13 @@ class Case(Base):
     @property
     def has_decision(self) -> bool:
         return self.decision is not None
+
+    @property
+    def is_granted(self) -> bool:
+        """Whether the case is approved or accepted, and that has not been set aside."""
+        if self.status not in IN_FORCE:
+            return False
+        return self.decision.outcome in APPROVED if self.decision else self.stage != "not_accepted"
 
     @property
     def is_completed(self) -> bool:

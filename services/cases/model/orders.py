@@ -21,6 +21,7 @@ from sqlalchemy.orm import Mapped, column_property, mapped_column
 from services.cases.contract.types.enums import OrderKind, OrderStatus
 from services.cases.contract.types.orders import Crew, OrderDetails, OrderEntry, OrderRule
 from services.cases.contract.types.parties import FirmRef, PersonRef
+from services.cases.domain.order_moves import UPCOMING
 from services.cases.domain.withheld import Withheld
 from services.cases.model.base import Base, Json
 from services.cases.model.case import Case, withheld_of
@@ -60,6 +61,9 @@ class WorkOrder(Base):
         select(Case.firm_id).where(Case.id == case_id).scalar_subquery(), expire_on_flush=False
     )
     """The firm that currently owns the case, which may differ from the firm that ordered."""
+    case_stage: Mapped[str | None] = column_property(
+        select(Case.stage).where(Case.id == case_id).scalar_subquery(), expire_on_flush=False
+    )
     firm_id: Mapped[str] = mapped_column()
     firm_status: Mapped[str | None] = column_property(
         select(KnownFirm.status)
@@ -101,6 +105,12 @@ class WorkOrder(Base):
     def changed_at(self) -> datetime:
         """Time of the order's latest change."""
         return self.log[-1].at if self.log else self.created_at
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the work is to come and its case must wait. Water is always turned back on."""
+        is_to_come = self.kind != "turn_on" and self.status in {*UPCOMING, "postponed"}
+        return is_to_come and self.case_stage == "held"
 
     def shows_suspension_to(self, actor: Actor) -> bool:
         """Return whether the firm is suspended, and the actor is staff."""

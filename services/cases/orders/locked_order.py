@@ -47,7 +47,7 @@ from services.cases.orders.outages import outages_of
 from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.chassis.messages import Change, FieldError
+from services.chassis.messages import Change, FieldError, Question
 
 
 class LockedOrder(VisibleOrder):
@@ -220,6 +220,10 @@ class LockedOrder(VisibleOrder):
         Raises ActionNotOpen, RoleMissing, ChangeTooLate.
         """
         move = self.ensure_open(action)
+        if action in ("accept", "move", "start") and self.row.is_held:
+            self.work.checks.ask(
+                Question("case_held", [x.key for x in self.case.row.effects.holds])
+            )
         self.record(action, status or move.target or self.row.status, reason)
 
     def record(

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from services.cases.case.guarded import GuardedCase
 from services.cases.contract.events.appeals import AppealHandled
+from services.cases.contract.events.decisions import ReversalHandled
+from services.cases.contract.events.effects import CaseAffected
 from services.cases.contract.events.endings import CaseClosed, CaseClosedUnanswered, CaseReopened
 from services.cases.contract.events.life import CaseWithdrawn
 from services.cases.contract.events.waiting import CaseLapsed
@@ -28,6 +30,11 @@ _AFTER_APPEAL: dict[str, OwnerNews] = {
     "rejected": "upheld",
     "overturned": "set_aside",
 }
+_AFTER_EFFECT: dict[str, OwnerNews] = {
+    "replaced": "closed",
+    "ended": "closed",
+    "restored": "reopened",
+}
 
 
 def outcome_of(row: Case) -> OwnerOutcome:
@@ -36,8 +43,9 @@ def outcome_of(row: Case) -> OwnerOutcome:
         return _of_order(row)
     if status in ("withdrawn", "lapsed"):
         return "withdrawn" if status == "withdrawn" else "lapsed"
-    if status == "closed" and row.completed_on:
-        return "completed"
+    has_ended = row.stage in ("replaced", "ended")
+    if has_ended or (status == "closed" and row.completed_on):
+        return "closed" if has_ended else "completed"
     if row.decision:
         granted: OwnerOutcome = "statement" if row.meaning == "statement" else "approved"
         return _DECIDED.get(row.decision.outcome, granted)
@@ -72,4 +80,8 @@ def news_in(event: Event, case: GuardedCase) -> OwnerNews | None:
             news = "resumed" if row.is_ex_officio and row.decision else "reopened"
         case AppealHandled():
             news = _AFTER_APPEAL.get(event.step)
+        case ReversalHandled(step="reversed"):
+            news = "set_aside"
+        case CaseAffected():
+            news = next((_AFTER_EFFECT[x] for x in event.news if x in _AFTER_EFFECT), None)
     return news

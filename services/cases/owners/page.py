@@ -5,7 +5,8 @@ from __future__ import annotations
 from itertools import takewhile
 
 from services.cases.case.guarded import GuardedCase
-from services.cases.case.visible import VisibleCase, shared_fields
+from services.cases.case.rows import shared_fields
+from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.receipt import kind_of_work
 from services.cases.contract.types.owners import (
     OWNER_LETTERS,

@@ -119,8 +119,9 @@ def _meter_state(reports: Sequence[PropertyMeterReport]) -> MeterEvent:
 
 
 def separators(session: Session, cases: Sequence[TypedCase]) -> list[PropertySeparator]:
-    """Return one separator for each case whose type describes one, with its obligations."""
-    having = [case for case in cases if case.counts and case.type.field(SEPARATOR_MAKE)]
+    """Return the separators whose permits are not replaced or ended, with their obligations."""
+    in_use = [case for case in cases if case.row.stage not in ("replaced", "ended")]
+    having = [case for case in in_use if case.counts and case.type.field(SEPARATOR_MAKE)]
     duties = store.list_duties(session, [case.row.id for case in having]) if having else ()
     return [
         PropertySeparator(

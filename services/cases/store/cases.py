@@ -111,6 +111,12 @@ def find_by_number(work: Work, number: str) -> Case | None:
     return work.session.scalar(select(Case).where(Case.number == number, visible(work.actor)))
 
 
+def find_named(session: Session, utility: str, number: str) -> Case | None:
+    """Return the case that a submitted form names, without an access check."""
+    with session.no_autoflush:
+        return session.scalar(select(Case).where(Case.utility == utility, Case.number == number))
+
+
 def lock(work: Work, case_id: str) -> Case:
     """Lock and return a case that the actor may see. Raises CaseNotFound."""
     case = _select_visible(work, case_id, lock=True)

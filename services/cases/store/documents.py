@@ -142,6 +142,12 @@ def find(session: Session, case_id: str, ids: Collection[str]) -> dict[str, Case
     return {row.document_id: row for row in rows}
 
 
+def find_anywhere(session: Session, ids: Collection[str]) -> dict[str, CaseDocument]:
+    """Return documents by id, whichever case they belong to."""
+    rows = select(CaseDocument).where(CaseDocument.document_id.in_(ids))
+    return {row.document_id: row for row in session.scalars(rows)} if ids else {}
+
+
 def mark_submitted(work: Work, case_id: str, ids: Collection[str]) -> dict[str, CaseDocument]:
     """Mark files as submitted with the locked case; files still being inspected are accepted.
 

@@ -46,6 +46,7 @@ def _conditions() -> dict[FirmTask, ColumnElement[bool]]:
         "documentation": and_(firms_turn, Case.status == "completion_reported"),
         "work": and_(
             Case.status.in_(TO_BE_BUILT),
+            Case.stage.is_distinct_from("held"),
             Case.type.in_(types_with_work),
             func.coalesce(Case.meaning, "").not_in(WITHOUT_WORK),
         ),

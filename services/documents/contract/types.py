@@ -205,6 +205,8 @@ class DocumentView(Message):
     """Earlier values of the entry's fields, oldest first. Set only by `GetDocument`, for staff."""
     replaced_by: str | None = None
     """The id of the next version, submitted after the utility asked for a correction."""
+    shared_with: str | None = None
+    """The id of the other case that lists it, as a drawing of an approved revision."""
     redacts: str | None = None
     """The id of the shielded original that this redacted copy replaces for firms.
 
@@ -238,6 +240,12 @@ class DocumentView(Message):
     """
     survey: SurveyView | None = None
     """The report on an accepted survey file (SOSI, KOF, GMI, GeoJSON). None for other files."""
+
+    def as_part_of(self, case_id: str) -> DocumentView:
+        """Return the view for a case's list. A shared document has no number in that journal."""
+        if self.case_id != case_id:
+            return self.model_copy(update={"journal_number": None})
+        return self.model_copy(update={"shared_with": None}) if self.shared_with else self
 
 
 class DocumentList(Message):

@@ -34,6 +34,8 @@ def next_steps(permit: PermitSummary, texts: BoundTexts) -> Iterator[str]:
         yield texts(f"decision.meaning.{approval.meaning}")
     if approval.note:
         yield approval.note[language]
+    if permit.held_by:
+        yield texts("decision.held", cases=", ".join(permit.held_by))
     if permit.start_by:
         yield texts("decision.start_by", day=show_date(last_day(permit.start_by), language))
     if demanded := [f"– {each}" for each in _documentation(permit, texts)]:

@@ -141,11 +141,15 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
     if content.corrected and content.decided_at:
         day = show_date(content.decided_at, texts.language)
         body.append(note(texts("decision.corrected", day=day, what=content.corrected)))
+    if content.earlier_decided_at:
+        day = show_date(content.earlier_decided_at, texts.language)
+        body.append(note(texts("decision.replaces", day=day)))
     if content.client and not content.addressee:  # it binds the client, although the firm applied
         names = {"client": content.client.name, "firm": content.firm.name}
         body.append(paragraph(texts("decision.client", **names)))
     if content.permit:
         body += answer_section(texts("decision.work_heading"), content.permit.answers, texts)
+        body += answer_section(texts("decision.drawings_heading"), content.permit.drawings, texts)
     if content.conditions:
         body.append(heading(texts("decision.conditions_heading")))
         body.append(numbered(content.conditions))
@@ -247,6 +251,9 @@ def acceptance(content: AcceptanceContent, texts: BoundTexts) -> list[Block]:
     permit = content.permit
     body += answer_section(
         texts("acceptance.work_heading"), permit.answers if permit else [], texts
+    )
+    body += answer_section(
+        texts("decision.drawings_heading"), permit.drawings if permit else [], texts
     )
     body.append(heading(texts("acceptance.next_heading")))
     if content.completed_on is None:

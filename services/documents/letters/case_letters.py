@@ -117,7 +117,10 @@ def _deficiency(
 
 
 def _decision(event: DecisionEvent, _published_at: datetime, contact: Contact) -> LetterContent:
+    earlier = event.earlier_decided_at if isinstance(event, DecisionRecorded) else None
     return DecisionContent(
+        earlier_decided_at=earlier,
+        replaces=earlier is not None,
         **_common_facts(event, event.decided_at, contact),
         signed_by=event.decided_by.name,
         outcome=event.outcome,

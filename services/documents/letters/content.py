@@ -125,6 +125,8 @@ class DecisionContent(LetterContent):
     appeal_body: Texts | None = None
     permit: PermitSummary | None = None
     fee: Fee | None = None
+    earlier_decided_at: datetime | None = None
+    """The date of the decision that was set aside before this one."""
     corrected: str = ""
     """A description of what was corrected in the superseded letter."""
     decided_at: datetime | None = None

@@ -20,6 +20,10 @@ from services.documents.letters.typesetting import LAYOUT
 
 JOURNAL_LANGUAGE: Language = "nb"
 """The language of titles in the journal. The PDF is in the firm's language."""
+_FORMAL = ("announce_reversal", "reverse_decision")
+"""The records that are letters to a firm too, since the law says what they must contain."""
+_CODES = ("ground", "notice_omitted")
+"""The facts that choose a sentence of the letter."""
 _KINDS: dict[RecordSubject, RecordKind] = {
     "application": "application",
     "answer": "answer",
@@ -106,6 +110,7 @@ def compose(
         + [
             [texts(f"record.fact.{name}"), _translate(value, language)]
             for name, value in record.facts
+            if name not in _CODES
         ],
         "body": _body(record, texts),
         "greeting": [texts("record.registered_by"), record.by or utility]
@@ -117,7 +122,7 @@ def compose(
         "page": texts("common.page"),
         "of": texts("common.of"),
     }
-    if is_letter(record, case):
+    if is_letter(record, case) or record.subject in _FORMAL:
         sheet |= _as_letter(record, case, texts, utility) | letterhead_fields(letterhead)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
     journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))
@@ -141,6 +146,9 @@ def _as_letter(
         if not (record.from_other_party and catalogue().has(key)):
             key = f"by_post.record.{record.subject}"
         body.insert(0, bodies.paragraph(texts(key, day=day)))
+    if record.subject in _FORMAL:
+        codes = [f"{x}.{code[JOURNAL_LANGUAGE]}" for x, code in record.facts if x in _CODES]
+        body += [bodies.paragraph(texts(f"reversal.{each}")) for each in (*codes, record.subject)]
     references = {
         "common.number": case.number,
         "common.date": show_date(record.at, language),
@@ -148,7 +156,7 @@ def _as_letter(
         "common.place": "; ".join(case.properties) or case.place,
     }
     return {
-        "by_post": True,
+        "by_post": case.applicant.is_person,
         "recipient": [case.applicant.name, *postal_lines(case.applicant.postal_address)],
         "references": [[texts(label), value] for label, value in references.items() if value],
         "body": body,

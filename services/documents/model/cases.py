@@ -70,6 +70,8 @@ class CaseAccess(Base):
     firm_orgnr: Mapped[str] = mapped_column(server_default="")
     caseworker: Mapped[str] = mapped_column(server_default="")
 
+    shared_revision: Mapped[int | None]
+    """The revision of the event that last said which documents are shared with the case."""
     transferred_at: Mapped[datetime | None]
     """When the present applicant took over the case from another."""
     withheld: Mapped[dict[str, Any] | None] = mapped_column(JSONB(none_as_null=True))

@@ -175,6 +175,11 @@ class Document(Base):
             *("utility", "posting", "created_at"),
             postgresql_where=text("posting IS NOT NULL"),
         ),
+        Index(
+            "ix_document_shared_with",
+            "shared_with",
+            postgresql_where=text("shared_with IS NOT NULL"),
+        ),
         UniqueConstraint("upload_id"),
     )
 
@@ -218,6 +223,8 @@ class Document(Base):
     """A generated entry's key within its case, which keeps it from being entered twice."""
     replaced_by: Mapped[str | None]
     """The id of the document's next version."""
+    shared_with: Mapped[str | None]
+    """The id of the case that this one's case revises or exempts. Its firms may read it too."""
     redacts: Mapped[str | None]
     """The id of the shielded original that this redacted copy replaces for firms."""
     state: Mapped[DocumentState]
@@ -304,6 +311,7 @@ class Document(Base):
             correspondent=self.correspondent,
             record=self.record,
             replaced_by=self.replaced_by,
+            shared_with=self.shared_with,
             redacts=self.redacts,
             letter=self.letter,
             uploaded_by=self.uploader_name,

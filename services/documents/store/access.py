@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import ColumnElement, and_, exists, false, or_
-from sqlalchemy.orm import InstrumentedAttribute
+from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from services.cases.contract.readers import DOCUMENT_READERS, FIRM_READERS
 from services.chassis.messages import Actor
@@ -31,6 +31,7 @@ _IS_REPORT = CaseAccess.number == CaseAccess.case_id
 Their reference number is stored as both the case id and the case number.
 """
 _IS_ISSUE = and_(_IS_REPORT, CaseAccess.case_id.startswith(ISSUE))
+_MAIN = aliased(CaseAccess, name="main_case")
 
 
 def visible_to(actor: Actor) -> ColumnElement[bool]:
@@ -73,18 +74,28 @@ def previously_had_by(actor: Actor) -> ColumnElement[bool]:
 def readable_by(actor: Actor) -> ColumnElement[bool]:
     """Filter to the documents that the actor may read.
 
-    These are the documents of visible cases, plus a replaced firm's own submissions. Firms never
-    see internal entries or those shielded from them, even their own. Unsubmitted files are private
-    to their author.
+    These are the documents of visible cases, those shared with one, and a replaced firm's own
+    submissions. Firms never see internal entries or those shielded from them, even their own.
+    Unsubmitted files are private to their author.
     """
     own = and_(previously_had_by(actor), Document.firm_id == actor.firm_id)
     seen = or_(visible_to(actor), own)
     if actor.audience == "contractor":
         seen = and_(
-            seen, shown_to_firms(), shown_to_parties() | (CaseAccess.firm_id == actor.firm_id)
+            seen | _is_shared_with(actor),
+            shown_to_firms(),
+            shown_to_parties() | (CaseAccess.firm_id == actor.firm_id),
         )
     sent = and_(Document.sent_at.is_not(None), Document.removed_at.is_(None))
     return or_(and_(sent, seen), and_(visible_to(actor), is_unsent_of(actor)))
+
+
+def _is_shared_with(actor: Actor) -> ColumnElement[bool]:
+    on_it = or_(_MAIN.firm_id == actor.firm_id, _MAIN.parties.has_key(actor.firm_id))
+    is_visible = and_(on_it, _MAIN.utility == actor.utility) if _is_firm(actor) else false()
+    return Document.shared_with.is_not(None) & exists().where(
+        _MAIN.case_id == Document.shared_with, is_visible
+    )
 
 
 def is_public(at: datetime) -> ColumnElement[bool]:

@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, func, or_, select, true, tuple_, update
 from sqlalchemy.orm import Session
 
+from services.cases.contract.events.effects import CaseAffected
 from services.chassis.clock import OSLO
 from services.chassis.db.planned import PLANNED
 from services.chassis.messages import Actor
@@ -42,11 +43,12 @@ def find(
 
 
 def list_for_case(session: Session, actor: Actor, case_id: str) -> Sequence[Document]:
-    """List the case's documents that the actor may read, in order of submission."""
+    """List the readable documents of a case, with revised drawings, in order of submission."""
+    is_revised = (Document.shared_with == case_id) & Document.letter.is_(None)
     return session.scalars(
         select(Document)
         .join(CaseAccess, CaseAccess.case_id == Document.case_id)
-        .where(Document.case_id == case_id, readable_by(actor))
+        .where((Document.case_id == case_id) | is_revised, readable_by(actor))
         .order_by(Document.sent_at, Document.journal_number, Document.created_at, Document.id)
         .execution_options(**PLANNED)
     ).all()
@@ -109,6 +111,25 @@ def mark_replaced(session: Session, case_id: str, replaced: Mapping[str, str]) -
             .where(Document.id == old, Document.case_id == case_id)
             .values(replaced_by=new)
         )
+
+
+def share(session: Session, event: CaseAffected) -> None:
+    """Replace which documents are shared with the locked case, unless a newer event has."""
+    case = session.get_one(CaseAccess, event.case_id)
+    if (case.shared_revision or 0) > event.revision:
+        return
+    case.shared_revision = event.revision
+    is_shared = Document.shared_with == case.case_id
+    of_case = (Document.case_id == case.case_id) | is_shared
+    revised = session.scalars(select(Document.id).where(is_shared, Document.letter.is_(None))).all()
+    changes: list[tuple[ColumnElement[bool], Mapping[str, str | None]]] = [
+        (of_case & Document.replaced_by.in_(revised), {"replaced_by": None}),
+        (is_shared, {"shared_with": None}),
+        (Document.id.in_(event.shared_ids), {"shared_with": case.case_id}),
+    ]
+    changes += [(Document.id == old, {"replaced_by": new}) for old, new in event.replaced.items()]
+    for which, values in changes:
+        session.execute(update(Document).where(which).values(values))
 
 
 def find_shielded(session: Session, actor: Actor, case_id: str, document_id: str) -> Document:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from services.cases.contract.events import orders, urgent_work
+from services.cases.contract.events.effects import CaseAffected
 from services.chassis.i18n import Language, show_date, show_time
 from services.notify.delivery import capacities
 from services.notify.delivery.messages.case_values import Words
@@ -17,12 +18,14 @@ def zone(
     event: orders.OrderPlaced
     | orders.OrderRouted
     | orders.OrderCancelled
-    | orders.UrgentOrderRegistered,
+    | orders.UrgentOrderRegistered
+    | CaseAffected,
 ) -> Recipients:
     """Return the zone's e-mail address, or without one the zone operators who want new work."""
     if not event.zone_email:
         return [capacities.new_work("zone_operator")]
-    return [Recipient(key=f"zone:{event.order.zone}", language="nb", email=event.zone_email)]
+    code = event.zone_code if isinstance(event, CaseAffected) else event.order.zone
+    return [Recipient(key=f"zone:{code}", language="nb", email=event.zone_email)]
 
 
 def orderer(event: orders.OrderEvent) -> Recipients:

@@ -378,6 +378,7 @@
     POST /saker/{case_id}/ny-utgave: {with: {case_id: draft}, form: {}}
     POST /saker/{case_id}/slett-utkast: {last: true, with: {case_id: draft}, form: {}}
     POST /saker/{case_id}/ettersend: {form: {}}
+    POST /saker/{case_id}/ny-tegning: {form: {drawing: drawing}}
     POST /api/v1/cases/{case_id}/form/restore: {body: {version: 1, to: 1}, with: {case_id: draft}}
     POST /saker/{case_id}/trekk: {last: true, form: {reason: Nei}}
 

@@ -57,6 +57,8 @@ SAID: dict[str, Any] = {
     "answer": "Ja",
     "legal_basis": "Hjemmel",
     "repair_by": date(2099, 1, 1),
+    "respond_by": date(2099, 1, 1),
+    "ground": "invalid",
     "zone": "fordeling",
     "letter": "Vi sender klagen til dere.",
 }

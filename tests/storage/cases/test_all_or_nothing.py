@@ -40,6 +40,7 @@ from services.cases.contract.operations.deficiencies import (
 )
 from services.cases.contract.operations.drafts import SubmitCase, WithdrawCase
 from services.cases.contract.operations.duties import AnswerDuty
+from services.cases.contract.operations.effects import EndPermit, ReleaseHold, RestorePermit
 from services.cases.contract.operations.endings import (
     AcceptNotice,
     CloseCase,
@@ -51,6 +52,11 @@ from services.cases.contract.operations.endings import (
 )
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.orders import PlaceOrder
+from services.cases.contract.operations.reversals import (
+    AnnounceReversal,
+    DropReversal,
+    ReverseDecision,
+)
 from services.cases.contract.operations.sent_letters import (
     AcceptSupplement,
     AddToLetter,
@@ -91,6 +97,7 @@ def careful(driver: Driver, request: pytest.FixtureRequest) -> Iterator[FaultInj
 
 
 REASON = "Begrunnelse"
+EFFECT_NOTES = ("effect_released", "effect_ended", "effect_restored")
 
 
 def _asked(driver: Driver, case: CaseView) -> CaseView:
@@ -197,6 +204,29 @@ def test_reopening_a_notice_is_atomic(careful: FaultInjectingDriver, driver: Dri
     case = driver.request(AcceptNotice(case_id=driver.assigned().case_id), CASEWORKER)
     reopening = ReopenNotice(case_id=case.case_id, reason=REASON)
     assert careful.request(reopening, CASEWORKER).status == "in_progress"
+
+
+@breaks("announce_reversal", "drop_reversal", "reverse_decision")
+def test_reversal_is_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
+    named = {"case_id": driver.decided().case_id, "reason": REASON}
+    careful.request(
+        AnnounceReversal(**named, respond_by=clock.today() + timedelta(days=7)), APPROVER
+    )
+    careful.request(DropReversal(**named), APPROVER)
+    reversal = ReverseDecision(**named, ground="invalid", notice_omitted="heard")
+    assert careful.request(reversal, APPROVER).status == "in_progress"
+
+
+@breaks(
+    "release_hold", "end_permit", "close_ended", "restore_permit", "reopen_ended", *EFFECT_NOTES
+)
+def test_effects_are_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
+    case = driver.decided("PASL-FETT", "approved")
+    named = {"case_id": case.case_id, "reason": REASON}
+    driver.submitted("DISP", followed_case=case.number)
+    careful.request(ReleaseHold(**named), APPROVER)
+    assert careful.request(EndPermit(**named), APPROVER).status == "closed"
+    assert careful.request(RestorePermit(**named), APPROVER).status == "approved"
 
 
 @breaks("undo_work_report")
@@ -329,4 +359,4 @@ def test_every_lifecycle_action_is_covered_by_a_scenario() -> None:
     """Lifecycle actions include both user actions and automatic ones."""
     actions = {move.action for moves in LIFECYCLES.values() for move in moves}
     with_case = {"order_cancel", "issue_letter"}  # part of closing or submitting
-    assert set().union(*BROKEN.values()) == actions | with_case
+    assert set().union(*BROKEN.values()) == actions | with_case | {*EFFECT_NOTES}

@@ -107,12 +107,19 @@ def test_from_draft_to_decision(driver: Driver) -> None:
         "deliver_item": None,
         "deliver_completion": None,
         "answer_duty": "no_duties",
+        "supplement": None,
     }
     assert reasons(decided) == {
         "assign": "role_missing",
         "check_item": None,
         "close": None,
         "correct_decision": None,
+        "announce_reversal": None,
+        "drop_reversal": "nothing_to_undo",
+        "reverse_decision": None,
+        "release_hold": "nothing_to_undo",
+        "end_permit": "no_permit",
+        "restore_permit": "nothing_to_undo",
     }
 
 

@@ -28,6 +28,9 @@ def submit(life, code, **answers):
     kind = included_types()[code]
     form = made(kind, **answers)
     for name in [name for name in form if name in kind.fields and kind.fields[name].type == "case"]:
+        if kind.fields[name].refers_to == "permit":
+            del form[name]
+            continue
         form[name] = life.town.number
         if life.others.reload(life.case).decision is None:
             life.others.decide(life.case)

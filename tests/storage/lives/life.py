@@ -25,6 +25,7 @@ from services.cases.contract.operations.parties import (
     TransferCase,
 )
 from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reversals import AnnounceReversal, ReverseDecision
 from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.orders import WantedTime
@@ -39,6 +40,7 @@ from services.notify.contract.operations.public_notices import GetOrderNotice, P
 from tests.storage.lives.model import OwnerAnswer
 from tests.storage.lives.other_cases import OtherCases
 from tests.storage.lives.portal import START
+from tests.storage.lives.project import REVERSAL, Project
 from tests.storage.lives.town import ORGNRS
 from tests.support.arkivmelding import receipt
 from tests.support.markers import text_of
@@ -53,7 +55,7 @@ class Life:
         self.town, self.call, self.model = town, town.call, deepcopy(town.model)
         self.on = {"case_id": town.case_id}
         self.case, self.entries = self.call("staff", GetCase(**self.on)), town.entries()
-        self.others = OtherCases(town)
+        self.others, self.project = OtherCases(town), Project(self)
         self.submitted, self.model.asked_about = self.case.values, self.model.subject
         self.archived, self.written = "", set(self.model.texts.values())
 
@@ -61,12 +63,15 @@ class Life:
         """Send a command. Its `texts` belong to the first journal entry that it makes."""
         self._earlier_links = len(self.links())
         reply, known = self.call(who, request), len(self.entries)
-        self.town.settle()
-        self.case, self.entries = self.call("staff", GetCase(**self.on)), self.town.entries()
+        self.reload()
         self.written |= self.model.found_in(request.model_dump_json())
         for text in texts:
             text.entry = next((each.document_id for each in self.entries[known:]), None)
         return reply
+
+    def reload(self):
+        self.town.settle()
+        self.case, self.entries = self.call("staff", GetCase(**self.on)), self.town.entries()
 
     def explain(self, who, command, field="reason", kind="reason", **more):
         text = self.model.write(kind, who)
@@ -165,7 +170,9 @@ class Life:
     def decide(self):
         model = self.model
         model.decided_on |= {
-            x for x in model.answers.values() if not model.secrecy(model.applicant, x)
+            x
+            for x in (*model.answers.values(), self.last("file name"))
+            if not model.secrecy(model.applicant, x)
         }
         self.do("approver", DecideCase(**self.on), *self.proposed)
         for text, kind in zip(self.proposed, ("decision", "condition"), strict=False):
@@ -187,6 +194,15 @@ class Life:
 
     def settle_appeal(self, command):
         self.explain("approver", command, kind="ruling")
+        self._ask_owner_again()
+
+    def announce_reversal(self):
+        self.explain("approver", AnnounceReversal, respond_by=DAYS[0])
+
+    def reverse(self):
+        self.explain("approver", ReverseDecision, **REVERSAL)
+        assert self.case.status == "in_progress"
+        assert not [x for x in self.case.orders if x.kind != "turn_on" and x.status == "sent"]
         self._ask_owner_again()
 
     def join(self, firm):

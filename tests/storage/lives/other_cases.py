@@ -71,7 +71,8 @@ class OtherCases:
 
     def wait(self, count, *sweeps):
         self.town.portal.set_clock(clock.now() + timedelta(days=count))
-        self.town.secrets.pop("staff", None)
+        for who in ("staff", "approver"):
+            self.town.secrets.pop(who, None)
         for sweep in sweeps:
             self.town.portal.sweep(sweep)
             self.town.settle()

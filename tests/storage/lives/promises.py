@@ -149,7 +149,12 @@ def repairs_and_swaps_follow_their_notices(life):
     life.others.check()
 
 
+def effects_follow_their_cases(life):
+    life.project.check()
+
+
 PROMISES = (
+    effects_follow_their_cases,
     objections_remain_for_staff,
     confirmation_is_for_this_firm_and_work,
     owner_reads_only_the_work_and_the_outcome,

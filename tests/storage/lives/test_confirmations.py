@@ -23,6 +23,7 @@ from services.cases.contract.operations.dialogue import SendMessage, SettleQuest
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ExtendCase
 from services.cases.contract.operations.meters import ReportMeterWork
 from services.cases.contract.operations.parties import TransferCase
+from services.cases.contract.operations.reversals import ReverseDecision
 from services.cases.contract.operations.staff_cases import IssueRepairOrder, RegisterCase
 from services.cases.contract.types.orders import WantedTime
 from services.chassis.messages import released_checks
@@ -34,6 +35,7 @@ from services.notify.contract.operations.public_notices import (
 )
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.other_cases import PLACE, TO, days
+from tests.storage.lives.project import REVERSAL
 from tests.storage.lives.test_water_left_off import publish, reported
 from tests.storage.lives.town import ORGNRS, ROLES
 
@@ -251,7 +253,26 @@ def items_withheld(life):
     yield TransferCase(**life.on, orgnr=ORGNRS["b"], reason="Konkurs", confirmations=sides)
 
 
+def orders_cancelled(life):
+    for day in DAYS[:2]:
+        shut_off(life, day)
+        yield ReverseDecision(**life.on, reason="Feil", **REVERSAL)
+
+
+def approval_is_lost(life):
+    life.approve()
+    yield ReverseDecision(**life.on, reason="Feil", ground="no_detriment")
+
+
+def case_held(life):
+    order_id = shut_off(life)["shut_off"]
+    for _ in range(2):
+        life.project.send("DISP")
+        yield orders.AcceptOrder(order_id=order_id)
+
+
 QUESTIONS = [
+    *(orders_cancelled, approval_is_lost, case_held),
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),
     *(objections, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
@@ -261,7 +282,8 @@ QUESTIONS = [
 
 
 def send(life, request, confirmed):
-    who = {IssueRepairOrder: "approver", orders.CancelOrder: "a"}.get(type(request), "staff")
+    senders = {IssueRepairOrder: "approver", ReverseDecision: "approver", orders.CancelOrder: "a"}
+    who = senders.get(type(request), "staff")
     life.call(who, request.model_copy(update={"confirmed": [*confirmed]}))
 
 

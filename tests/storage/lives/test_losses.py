@@ -56,7 +56,8 @@ OTHERS = {
 
 AUDIENCES = {
     # The person who acts for the firm, and otherwise the firm.
-    "worker": """answer_date_set appeal_handled application_owed case_closed case_closed_unanswered
+    "worker": """answer_date_set appeal_handled application_owed case_affected reversal_handled
+        case_closed case_closed_unanswered
         case_extended case_given_away case_lapsed case_received case_reopened decision_corrected
         decision_recorded decision_reminder document_published document_rejected
         documentation_approved documentation_overdue documentation_reminder documentation_returned

@@ -26,7 +26,7 @@ STEPS = 12
 OPEN = ("sent", "accepted", "planned", "postponed")
 
 
-def possible_steps(life):
+def possible_steps(life, focus):
     """Return the arguments that each step can take now. The portal may still refuse some."""
     model, case, status = life.model, life.case, life.case.status
     firms = sorted({model.applicant, *model.parties})
@@ -44,7 +44,15 @@ def possible_steps(life):
     kinds = ["tapping"] if any(x.kind != "tapping" for x in orders) else ["shut_off", "tapping"]
     repairs = [x for x in life.others.orders if x not in life.others.revoked]
     open_repairs = [x for x in repairs if x not in life.others.replies.values()]
+    project, is_decided = life.project, status in ("refused", "approved_with_conditions")
+    kinds_sent = ["DISP", "REV"] if is_approved else ["DISP"]
     steps = {
+        "project.send": (focus * is_running * (model.applicant == "a"), kinds_sent),
+        "project.follow_permit": (focus / 2, ["PASL-FETT", "PLUG"]),
+        "project.act": (6 * focus, project.choices()),
+        "project.release": (focus / 2 * (case.stage == "held"),),
+        "announce_reversal": (is_decided,),
+        "reverse": ((2 + focus / 4) * is_decided,),
         "shield": (4, entries, ["party", "party", "public"]),
         "lift": (1, model.shielded),
         "message": (2 * is_running, people),
@@ -76,7 +84,7 @@ def possible_steps(life):
         ),
         "decide": (30 * (status == "awaiting_approval"),),
         "appeal": (
-            (30 if is_confirmed else 2)
+            (30 if is_confirmed else 2 + focus / 4)
             * (status in ("refused", "approved_with_conditions") and not case.appeal),
         ),
         "forward_appeal": (20 * (status == "appealed" and not is_forwarded),),
@@ -97,7 +105,7 @@ def possible_steps(life):
         "lose_phone": (0.5 * (not model.locked_out),),
         "erase": (0.5 * (not model.locked_out),),
         "end": (0.5 * (is_handled or is_approved),),
-        "dispose": (3 * (not is_running),),
+        "dispose": (3 * (not is_running and not project.followers),),
     }
     return {name: step for name, step in steps.items() if all(step)}
 
@@ -113,25 +121,29 @@ class Lives(RuleBasedStateMachine):
     def begin(self, seed):
         self.life, self.dice = Life(self.reader.town), Random(seed)
         self.counts["lives"] += 1
+        self.focus = 25 if self.counts["lives"] % 2 == 0 else 0.5  # on related cases
+        if self.focus > 1 and self.dice.random() < 0.8:
+            self.life.approve()
 
     @rule(seed=st.integers(0, 2**32))
     def step(self, seed):
         life, dice = self.life, Random(seed + self.dice.getrandbits(32))
         if life.model.is_disposed:
             return
-        steps = possible_steps(life)
+        steps = possible_steps(life, self.focus)
         [name] = dice.choices(list(steps), [weight for weight, *_ in steps.values()])
         arguments = [dice.choice(list(each)) for each in steps[name][1:]]
         entries = {x.document_id: x.title for x in life.entries}
         note(f"  {name} {[getattr(x, 'kind', None) or entries.get(x, x) for x in arguments]}")
+        label = f"{arguments[0][0].kind} {arguments[0][1]}" if name == "project.act" else name
         try:
             attrgetter(name)(life)(*arguments)
         except RemoteRefusal as refusal:
-            if refusal.kind == "unavailable":
+            if refusal.kind == "unavailable" or name == "project.act":
                 raise
-            name = f"{name} refused ({refusal.code})"
-            note(name)
-        self.counts[name] += 1
+            label = f"{name} refused ({refusal.code})"
+            note(label)
+        self.counts[label] += 1
         for promise in PROMISES:
             promise(life)
         self.reader.check(life.model, life.ids, dice)

@@ -80,7 +80,7 @@ class Town:
 
     def _secret(self, who):
         """Return the caller's secret. One of the staff logs in again after `OtherCases.wait`."""
-        if who == "staff" and who not in self.secrets:
+        if who in ("staff", "approver") and who not in self.secrets:
             self._log_in(who)
         return self.secrets.get(who)
 
@@ -153,7 +153,7 @@ class Town:
 
     def entries(self):
         found = self.call("staff", ListDocuments(case_id=self.case_id)).items
-        return sorted(found, key=lambda each: each.journal_number)
+        return sorted((x for x in found if not x.shared_with), key=lambda each: each.journal_number)
 
     def read(self, entry):
         """Return a journal entry's text on one line."""

@@ -21,7 +21,7 @@ from gateway.features.case_types.editor.content import (
 )
 from gateway.features.case_types.editor.controls import Controls
 from gateway.features.case_types.editor.dependents import Removed, release
-from services.cases.contract.types.enums import FieldType, Referable
+from services.cases.contract.types.enums import Effect, FieldType, Referable
 from services.cases.contract.types.roles import PLAIN_ROLES, ROLES
 from services.cases.contract.types.type_drafts import SharedParts
 
@@ -34,7 +34,7 @@ MAX_ITEMS = 100
 LONGEST_UNIT = 20
 TYPE_KEYS = (
     "choices", "columns", "unit", "whole", "minimum", "maximum", "max_length", "kind", "accept",
-    "fewest", "most", "refers_to", "touches", "role",
+    "fewest", "most", "refers_to", "effect", "touches", "role",
 )  # fmt: skip
 """Keys that belong to particular field types."""
 
@@ -193,6 +193,8 @@ def _type_settings(
                 field.update(kind=chosen, accept=accepted.get(chosen))
         case "case":
             field["refers_to"] = controls.one_of("q.refers_to", get_args(Referable))
+            if controls.line("q.effect"):
+                field["effect"] = controls.one_of("q.effect", get_args(Effect))
 
 
 def _limits(field: Part, controls: Controls, **limits: float | None) -> None:

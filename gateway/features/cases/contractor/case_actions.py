@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from fastapi import Request, Response
 
 from gateway.features.cases import dialogue
 from gateway.features.cases.contractor.case import case_page
+from gateway.features.cases.contractor.sending import NEW_DRAWING
 from gateway.platform.session import Contractor
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import redirect
 from gateway.ui.routes import contractor_pages
 from gateway.ui.uploads import remove_unsent, upload_files
 from services.cases.contract.operations.appeals import AppealDecision, WithdrawAppeal
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.deficiencies import SupplementCase
-from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.drafts import CreateCase, WithdrawCase
 from services.cases.contract.operations.endings import ReportStart
 from services.cases.contract.operations.parties import (
     EndParty,
@@ -21,6 +25,7 @@ from services.cases.contract.operations.parties import (
     SetOwnReference,
     TakeContact,
 )
+from services.chassis.messages import FieldError, InvalidRequest
 
 router = contractor_pages()
 
@@ -50,7 +55,7 @@ async def withdraw(request: Request, caller: Contractor, case_id: str) -> Respon
 
 
 @router.post("/saker/{case_id}/ettersend")
-@on_refusal(case_page)
+@on_refusal(case_page, document_ids="more_documents")
 async def send_more(request: Request, caller: Contractor, case_id: str) -> Response:
     """Send additional text, files or both that the utility has not asked for."""
     form = await read_form(request)
@@ -63,9 +68,32 @@ async def send_more(request: Request, caller: Contractor, case_id: str) -> Respo
         answers="supplement",
         field="more_documents",
     )
-    values = {"case_id": case_id, "text": form.text("text"), "document_ids": documents}
+    what = form.text("replaces")
+    values: dict[str, Any] = {"is_drawing": True} if what == NEW_DRAWING else {"replaces": what}
+    values |= {"case_id": case_id, "text": form.text("text"), "document_ids": documents}
     await caller.call_with_retry(form.request(SupplementCase, values), "DocumentNotReady")
     return redirect(f"/saker/{case_id}#sendt-senere")
+
+
+@router.post("/saker/{case_id}/ny-tegning")
+@on_refusal(case_page)
+async def revise_drawing(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Begin the revision that a drawing needs once the case is approved."""
+    drawing = (await read_form(request)).text("drawing")
+    types = await caller.call(ListCaseTypes(utility=caller.utility))
+    code = next((each.code for each in types.items if each.effect == "amends"), "")
+    if not (drawing and code):
+        error = FieldError(field="drawing", code="required" if code else "no_revisions")
+        raise InvalidRequest(errors=[error])
+    draft = await submit(
+        request,
+        caller,
+        CreateCase,
+        type=code,
+        reference_case=case_id,
+        replaces_drawings=[] if drawing == NEW_DRAWING else [drawing],
+    )
+    return redirect(f"/saker/{draft.case_id}")
 
 
 @router.post("/saker/{case_id}/klage")

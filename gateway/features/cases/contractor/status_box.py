@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, get_args
 
 from gateway.features.cases.progress import has_work
 from services.cases.contract.types.approvals import Approval
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.enums import EffectStage
 from services.chassis import clock
 
 APPROVED = ("approved", "approved_with_conditions")
@@ -44,7 +45,9 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
     is_noted = case.case_class == "notice" and not case.decision and not has_work(case)
     approval = case.approval if case.status in APPROVED else None
     meaning = approval.meaning if approval else None
+    is_affected = case.stage in get_args(EffectStage)
     labels = {
+        f"stage.{case.stage}": is_affected,
         "appeals.state.sent_on": is_forwarded,
         "waiting_on.firm": must_fix,
         "work.ready": approval and approval.has_start and not _has_expired(approval),
@@ -52,6 +55,7 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
         "work.papers_open": owes or (approval and approval.has_work and meaning == "work_done"),
     }
     headings = {
+        f"effects.heading.{case.stage}": is_affected,
         "appeals.with_body": is_forwarded,
         "appeals.kept": case.appeal and case.appeal.prepared_at and not case.appeal.settled_at,
         "life.closed_unapproved": page["closed_unapproved"],
@@ -72,7 +76,7 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
         "workbench.noted_for_firm": case.noted,
     }
     return StatusBox(
-        colors[case.waiting_on],
+        "warning" if case.stage == "held" else colors[case.waiting_on],
         _first(labels) or f"waiting_on.{case.waiting_on}",
         _first(headings) or f"next.contractor.{case.status}",
         must_fix,

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any
+from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
@@ -37,7 +37,7 @@ from services.cases.contract.operations.context import ReportPresence
 from services.cases.contract.operations.pages import LoadStaffCasePage
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
-from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.enums import EffectStage, Texts
 from services.chassis import clock
 from services.chassis.i18n import last_day
 from services.chassis.messages import Actor
@@ -195,6 +195,9 @@ def next_step(case: CaseView, actor: Actor) -> str:
         return "appeals.awaited"
     if appeal and appeal.prepared_at and not appeal.settled_at:
         return "appeals.to_send"
+    is_affected = case.stage in get_args(EffectStage)
+    if is_affected or (case.decision and case.decision.reversal and case.status != "appealed"):
+        return f"effects.staff.{case.stage}" if is_affected else "reversal.to_settle"
     if case.waiting_on == "firm" and case.status in TO_BE_BUILT:
         return "work.mend_staff"
     if case.waiting_on == "utility" and case.status in TO_BE_BUILT and not case.question:

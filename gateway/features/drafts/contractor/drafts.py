@@ -10,6 +10,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.cases.applicant import find_applicant
 from gateway.features.cases.case_page_data import documents_by_id
+from gateway.features.drafts import revised_drawings
 from gateway.features.drafts.step_page import attached_names, first_step, is_recent
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import RemoteRefusal, or_none
@@ -50,24 +51,33 @@ router = contractor_pages()
 
 @router.get("/saker/ny")
 async def show_new(
-    request: Request, caller: Contractor, type: Annotated[str, Query(max_length=40)] = ""
+    request: Request,
+    caller: Contractor,
+    type: Annotated[str, Query(max_length=40)] = "",
+    after: Annotated[str, Query(alias="fra", max_length=100)] = "",
 ) -> Response:
-    """List the case types that the firm can start, its usual ones first, or open the given one."""
+    """List the case types that the firm can start, its usual ones first, or open the given one.
+
+    With `fra`, list the applications that can continue from that statement.
+    """
     if type:
         return redirect(f"/katalog/{quote(type)}")
     catalogue, usual = await asyncio.gather(
         caller.call(ListCaseTypes(utility=caller.utility)), or_none(caller.call(ListUsualTypes()))
     )
-    first = usual.items if usual else []
+    first = usual.items if usual and not after else []
     own, listed = caller.actor.professions, {each.code for each in first}
     others = [
         each
         for each in catalogue.items
         if each.code not in listed
+        and each.is_listed
+        and not (after and (each.class_ != "application" or each.topic == "running"))
         and (each.open or (each.opens_at and each.opens_at > clock.now()))
         and not (own and own.isdisjoint(each.professions))
     ]
     shown: dict[str, Any] = {"usual": first, "others": others, "topics": get_args(Topic)}
+    shown["statement"] = await caller.call(GetCase(case_id=after)) if after else None
     return await page(request, caller, "contractor/new_case.html", **shown)
 
 
@@ -151,9 +161,8 @@ async def submit_case(request: Request, caller: Contractor, case_id: str) -> Res
     version = form.text("version")
     seen = int(version) if version.isdigit() else None
     confirmed = form.all("confirmed_warnings")
-    requested = form.request(
-        SubmitCase, {"case_id": case_id, "version": seen, "confirmed": confirmed}
-    )
+    values = {"case_id": case_id, "version": seen, "confirmed": confirmed}
+    requested = form.request(SubmitCase, values | revised_drawings.read(form))
     try:
         await with_idempotency_key(caller, form).call_with_retry(requested, "DocumentNotReady")
     except FAILURES as failure:
@@ -205,6 +214,7 @@ async def _summary(
         steps=answers_by_step(case_type, without_hidden(case_type, case.values), documents),
         complete=check.complete,
         fee=check.fee,
+        revised=await revised_drawings.load(caller, case),
         duplicates=check.duplicates,
         warnings=check.warnings,
         warnings_are_new=problem is not None and problem.code == "WarningsUnconfirmed",

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from sqlalchemy.orm import Session
 
 from services.cases.case_types.store import old_forms
+from services.cases.catalogue.corrections import effect_of
 from services.cases.catalogue.search import find_by_old_address, search
 from services.cases.contract.errors import NoSuchCaseType
 from services.cases.contract.operations.catalogue import (
@@ -46,12 +47,15 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
         types = search(types, request.q, names)
     times = published_times.by_type(session, utility)
     prices = charges.prices_at(session, utility, work.now)
-    summaries = (case_type.summary(work.now, chosen.opens_at) for case_type in types)
     items = [
-        each.model_copy(
-            update={"handling_time": times.get(each.code), "fee": prices.get(case_item(each.code))}
+        each.summary(work.now, chosen.opens_at).model_copy(
+            update={
+                "handling_time": times.get(each.definition.code),
+                "fee": prices.get(case_item(each.definition.code)),
+                "effect": effect_of(each),
+            }
         )
-        for each in summaries
+        for each in types
     ]
     has_work = not searched and identity.uses(session, utility, "orders")
     work_offered = _list_work(session, utility, prices) if has_work else []

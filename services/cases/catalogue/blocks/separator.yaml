@@ -25,6 +25,16 @@ fields:
       - {value: size, label: {nb: Størrelsen på utskilleren, nn: Storleiken på utskiljaren, en: Size of the separator}}
       - {value: business, label: {nb: Ny virksomhet i eksisterende utskiller, nn: Ny verksemd i eksisterande utskiljar, en: New business in an existing separator}}
       - {value: increase, label: {nb: "Mer enn {grease_increase_percent} prosent økning", nn: "Meir enn {grease_increase_percent} prosent auke", en: "Increase of more than {grease_increase_percent} per cent"}}
+  - name: followed_case
+    type: case
+    refers_to: permit
+    effect: replaces
+    shown_when: {application_kind: [changed]}
+    label: {nb: Tillatelsen som erstattes, nn: Løyvet som blir erstatta, en: The permit that is replaced}
+    help:
+      nb: "Saksnummeret, for eksempel VA-2026-000123. La stå tomt hvis dere ikke har saken i portalen. Da avslutter vi den gamle tillatelsen."
+      nn: "Saksnummeret, til dømes VA-2026-000123. Lat stå tomt om de ikkje har saka i portalen. Då avsluttar vi det gamle løyvet."
+      en: "The case number, for example VA-2026-000123. Leave it empty if the case is not yours in the portal. We will then end the old permit."
   - name: separator_make
     type: text
     required: true

@@ -39,7 +39,7 @@ steps:
       en: Which rule it is, why, and what you do instead.
     fields:
       - block: followed_case
-        with: {followed_case: {refers_to: open}}
+        with: {followed_case: {refers_to: open, effect: holds}}
       - name: rule_book
         type: choice
         required: true

@@ -16,6 +16,7 @@ how_long:
   en: "We look at it with the case, within {time} at the latest. If you have had a deficiency letter, answer its items in the case instead."
 professions: [rorlegger, entreprenor, konsulent]
 private: true
+is_listed: false
 manual: /hjelp/under-saken
 deadline: {weeks: =answer_default_weeks}
 lapse_years: null

@@ -43,7 +43,8 @@ approval:
   - {when: {application_kind: [changed]}, means: registration, waits: true}
   - {means: permit_to_build, waits: true}
 decision:
-  states: [application_kind, change_kind, kitchen_kind, kitchen_kind_other, meals_per_day, placement,
+  states: [application_kind, change_kind, followed_case,
+    kitchen_kind, kitchen_kind_other, meals_per_day, placement,
     separator_make, separator_size, grease_volume, water_volume, daily_discharge, temperature, ph, cod]
 work:
   orders: [shut_off, turn_on, connection, inspection]
@@ -68,7 +69,7 @@ steps:
       en: What is discharged, and how it is treated.
     fields:
       - block: separator
-        only: [application_kind, change_kind]
+        only: [application_kind, change_kind, followed_case]
       - name: kitchen_kind
         type: choice
         required: true

@@ -42,7 +42,8 @@ approval:
   - {when: {application_kind: [changed]}, means: registration, waits: true}
   - {means: permit_to_build, waits: true}
 decision:
-  states: [application_kind, change_kind, separator_make, separator_size, standard_missing_reason,
+  states: [application_kind, change_kind, followed_case,
+    separator_make, separator_size, standard_missing_reason,
     separator_volume, separator_year, separator_material, business_kind, drained_areas, daily_discharge,
     requirements, departure]
 work:

@@ -38,7 +38,7 @@ approval:
       en: The building may not be demolished until we have approved the documentation of the plugging.
   - {means: permit_to_build}
 decision:
-  states: [plug_reason, plug_period, plugs, stop_fees, meter_number, meter_reading, done_on]
+  states: [plug_reason, followed_case, plug_period, plugs, stop_fees, meter_number, meter_reading, done_on]
 work:
   orders: [shut_off, turn_on, inspection]
   documentation:
@@ -72,6 +72,16 @@ steps:
           - {value: replaced, label: {nb: Ledningen erstattes, nn: Leidningen blir erstatta, en: The pipe is replaced}}
           - {value: temporary_ended, label: {nb: Midlertidig tilknytning er slutt, nn: Mellombels tilknyting er slutt, en: A temporary connection has ended}}
           - {value: unused, label: {nb: Tilknytningen brukes ikke lenger, nn: Tilknytinga blir ikkje brukt lenger, en: The connection is no longer used}}
+      - name: followed_case
+        type: case
+        refers_to: permit
+        effect: ends
+        shown_when: {plug_reason: [temporary_ended]}
+        label: {nb: Tillatelsen som avsluttes, nn: Løyvet som blir avslutta, en: The permit that ends}
+        help:
+          nb: "Saksnummeret for den midlertidige tilknytningen. Den avsluttes når pluggingen er godkjent. La stå tomt hvis dere ikke har saken i portalen."
+          nn: "Saksnummeret for den mellombelse tilknytinga. Ho blir avslutta når plugginga er godkjend. Lat stå tomt om de ikkje har saka i portalen."
+          en: "The case number of the temporary connection. It ends when the plugging is approved. Leave it empty if the case is not yours in the portal."
       - name: plug_period
         type: choice
         required: true

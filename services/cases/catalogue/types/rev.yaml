@@ -37,7 +37,7 @@ steps:
       en: What differs from the plans we approved.
     fields:
       - block: followed_case
-        with: {followed_case: {refers_to: approved}}
+        with: {followed_case: {refers_to: approved, effect: amends}}
       - name: changed_parts
         type: choices
         required: true

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-from typing import ClassVar
+from datetime import date, datetime
+from typing import ClassVar, Literal
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.decisions import DeemedGrant, PermitSummary
@@ -61,6 +61,18 @@ class DecisionEvent(CaseEvent):
 
 class DecisionRecorded(DecisionEvent):
     """The utility made a decision on the case."""
+
+    earlier_decided_at: datetime | None = None
+    """The date of the decision that this one replaces."""
+
+
+class ReversalHandled(CaseEvent):
+    """The utility reversed its decision, gave advance notice of that, or dropped the notice."""
+
+    unaudited: ClassVar[frozenset[str]] = frozenset({"reason"})
+    step: Literal["announced", "dropped", "reversed"]
+    reason: str
+    respond_by: date | None = None
 
 
 class DecisionCorrected(DecisionEvent):

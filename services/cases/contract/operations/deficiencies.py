@@ -21,7 +21,7 @@ from services.cases.contract.types.deficiencies import (
 )
 from services.cases.contract.types.enums import Severity
 from services.cases.contract.types.moves import ApplicantRequest, FirmMove, StaffMove
-from services.chassis.messages import Command, Lines, Query, Replaced, firm, staff
+from services.chassis.messages import Command, Lines, OneLine, Query, Replaced, firm, staff
 from services.chassis.norway import Day
 
 
@@ -104,6 +104,10 @@ class SupplementCase(ApplicantRequest, FirmMove):
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     """Text that the firm sends on its own initiative."""
     document_ids: list[str] = Field(default=[], max_length=20)
+    replaces: Annotated[str, Field(max_length=100), OneLine] = ""
+    """The submitted file that `document_ids` are a new version of."""
+    is_drawing: bool = False
+    """Whether `document_ids` are new drawings. After an approval, a drawing needs a revision."""
     within_area: Replaced = False
     check_rules: Replaced = False
 

@@ -24,6 +24,8 @@ from services.chassis.messages import (
     firm,
 )
 
+DrawingIds = Annotated[list[Annotated[str, Field(max_length=100), OneLine]], Field(max_length=200)]
+
 
 class CreateCase(Command[CaseView]):
     """Create a draft, optionally prefilled from an earlier case.
@@ -44,7 +46,12 @@ class CreateCase(Command[CaseView]):
     one_page: bool = False
     """Whether the portal continues the draft in the one-page form."""
     reference_case: Annotated[str, Field(max_length=100), OneLine] | None = None
-    """The firm's case that this one follows up; its location and client are copied."""
+    """The firm's case that this one follows up; its location, client and references are copied.
+
+    After a statement, so are its technical answers, and its firms are invited on submission.
+    """
+    replaces_drawings: DrawingIds | None = None
+    """For a revision of `reference_case`; see `SubmitCase`."""
     applicant: Applicant | None = None
     """The user's mobile number and the firm's certificates, which the gateway looks up."""
 
@@ -141,6 +148,11 @@ class SubmitCase(FirmMove):
 
     action = "submit"
     version: int | None = None
+    replaces_drawings: DrawingIds | None = None
+    """For a revision, the `first_version` of each of the revised case's drawings that it replaces.
+
+    If neither this nor `CreateCase` gives them, it replaces the drawings of the kinds that it has.
+    """
     confirmed_warnings: list[Annotated[str, Field(max_length=400), OneLine]] | None = Field(
         default=None, max_length=50
     )

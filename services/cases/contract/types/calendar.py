@@ -30,6 +30,8 @@ class CalendarEntry(Message):
     """Title of the order kind, the obligation or the case type."""
     case: CaseLink
     firm: FirmRef
+    is_held: bool = False
+    """Whether the work is still to come, and its case must wait for another case."""
     firm_suspended: bool = False
     """Whether the utility has suspended the firm of an order. Shown only to staff."""
     place: str

@@ -20,8 +20,10 @@ from services.cases.contract.types.decisions import DecisionView, DeemedGrant, P
 from services.cases.contract.types.deficiencies import DeficiencyView, PreparedLetter
 from services.cases.contract.types.drafts import Edited, Origin
 from services.cases.contract.types.duties import DutyView
+from services.cases.contract.types.effects import CaseEffect, Drawing
 from services.cases.contract.types.enums import (
     CaseClass,
+    Effect,
     FirmTask,
     IntakeChannel,
     OrderKind,
@@ -202,7 +204,7 @@ class CaseView(CaseRow):
     """The objections that prevented automatic acceptance; visible like `objections`."""
     decision: DecisionView | None
     earlier_decisions: list[DecisionView] = []
-    """Decisions superseded by a reopening or an appeal, oldest first."""
+    """Decisions superseded by a reopening, a reversal or an appeal, oldest first."""
     appeal: AppealView | None = None
     """The appeal against the decision.
 
@@ -253,6 +255,14 @@ class CaseView(CaseRow):
     """The earlier case whose work this case takes over."""
     follows: CaseLink | None = None
     """The case that the form refers to, if the caller may see it."""
+    effect: Effect | None = None
+    """What this case does to the case that its form refers to."""
+    effects: list[CaseEffect] = []
+    """What other cases, or staff, now do to this case, oldest first."""
+    drawings: list[Drawing] = []
+    """The drawings that apply, with approved revisions; before an approval, those submitted."""
+    replaces_drawings: list[str] | None = None
+    """For a revision, the `first_version` of each drawing that it replaces; see `SubmitCase`."""
     ex_officio: bool = False
     """Whether the utility started the case itself, as it does a repair order."""
     owner: OwnerView | None = None

@@ -11,6 +11,7 @@ from services.cases.contract.types.approvals import ApprovalTerms
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import (
     CaseClass,
+    Effect,
     FieldType,
     Referable,
     RuleKind,
@@ -73,6 +74,8 @@ class FieldView(Message):
     """Maximum number of rows in a repeating group; `fewest` is the minimum."""
     refers_to: Referable | None = None
     """For a field of type `case`, the stage that the referenced case must have reached."""
+    effect: Effect | None = None
+    """For a field of type `case`, what this case does to the referenced case."""
     touches: str = ""
     """For a field of type `yes_no`, the code of an uploaded map layer of areas.
 
@@ -197,6 +200,10 @@ class CaseTypeSummary(Message):
     """Whether cases of this type are marked as urgent, and exempt from freeze windows."""
     private: bool = False
     """Whether a private individual can submit the equivalent form on the utility's own website."""
+    is_listed: bool = True
+    """Whether the portal's pages offer the type for a new case. The API always does."""
+    effect: Effect | None = None
+    """What such a case does to the case that it names; set only in the catalogue."""
     old_names: list[str] = []
     """Former names of the form, which the search also matches."""
     handling_time: TypicalHandlingTime | None = None

@@ -2,15 +2,33 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Literal
 
 from pydantic import Field
 
 from services.cases.contract.types.approvals import Approval
+from services.cases.contract.types.effects import Drawing
 from services.cases.contract.types.enums import Outcome, Texts
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import Message
+
+Ground = Literal["no_detriment", "not_notified", "invalid", "other_basis"]
+"""Why a decision is reversed: forvaltningsloven section 35, first paragraph a to c, or fifth."""
+NoticeOmitted = Literal["heard", "urgent", "no_address"]
+"""Why no advance notice is awaited: forvaltningsloven section 16, first and third paragraphs."""
+
+
+class Reversal(Message):
+    """The utility's reversal of its own decision, or the advance notice of it."""
+
+    reason: str
+    at: datetime
+    respond_by: date | None = None
+    """The last day for comments, if advance notice was given."""
+    ground: Ground | None = None
+    """None until the decision is reversed."""
+    notice_omitted: NoticeOmitted | None = None
 
 
 class DecisionView(Message):
@@ -39,6 +57,9 @@ class DecisionView(Message):
     corrected_at: datetime | None = None
     corrected: str = ""
     """Description of the latest correction."""
+    drawings: list[Drawing] = Field(default=[], exclude_if=lambda drawings: not drawings)
+    """The versions that an approval covers. Empty in decisions from earlier releases."""
+    reversal: Reversal | None = Field(default=None, exclude_if=lambda given: given is None)
 
     @property
     def all_conditions(self) -> list[str]:
@@ -72,6 +93,10 @@ class PermitSummary(Message):
     """None in events from earlier releases."""
     answers: list[tuple[Texts, Texts]]
     """The label and value of each technical answer."""
+    drawings: list[tuple[Texts, Texts]] = []
+    """The label and version of each drawing."""
+    held_by: list[str] = []
+    """The numbers of the cases that the work must wait for."""
     documentation: list[Texts]
     """The required final documentation."""
     optional_documentation: list[Texts] = []

@@ -32,6 +32,8 @@ class DutyTerms(Message):
     """The event that starts the obligation: approval of the case or completion of the work."""
     is_the_work: bool = False
     """Whether reporting the work complete fulfils it."""
+    outlives_permit: bool = False
+    """Whether it remains when the permit is replaced or ended."""
     counted_from: str = ""
     """Name of a date field in the form; if its date is after the starting event, the period runs
     from it.

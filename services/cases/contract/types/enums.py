@@ -41,7 +41,9 @@ Topic = Literal["plan", "connect", "work", "meter", "discharge", "mains", "runni
 """Groups of the catalogue, by the task that the applicant wants to do."""
 
 
-Referable = Literal["open", "approved", "decided"]
+Effect = Literal["holds", "amends", "replaces", "ends"]
+"""What a case does to the case that it names. See docs/related-cases.md."""
+Referable = Literal["open", "approved", "decided", "permit"]
 """The stage that a case must have reached before another case can refer to it."""
 
 
@@ -164,7 +166,10 @@ document approved work and report it as completed; or get the owner's confirmati
 owner's objection.
 """
 RepairStage = Literal["advance_notice", "ordered", "overdue", "appealed", "fulfilled", "revoked"]
-Stage = Literal[RepairStage, "not_accepted"]
-"""A finer name for a status: a repair order's stage, or a notice that was closed unaccepted."""
+EffectStage = Literal["held", "replaced", "ended"]
+Stage = Literal[RepairStage, "not_accepted", EffectStage]
+"""A finer name for a status: a repair order's stage, a notice that was closed unaccepted, work that
+must wait for another case, or a permit that no longer applies.
+"""
 StaffChannel = Literal["paper", "email", "in_person"]
 IntakeChannel = Literal["one_page", StaffChannel]

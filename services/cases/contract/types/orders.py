@@ -146,6 +146,8 @@ class OrderView(Message):
     number: str
     case: CaseLink
     firm: FirmRef
+    is_held: bool = False
+    """Whether the work is still to come, and its case must wait for another case."""
     firm_suspended: bool = False
     """Whether the utility has suspended the firm. Shown only to staff."""
     contact: PersonRef | None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from services.cases.case import letter_summary
+from services.cases.case import drawings, letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.case.questions import ask_about_quotations
 from services.cases.case.texts import TextsForCase
@@ -175,8 +175,9 @@ def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
 
 def _terms(case: LockedCase, decision: DecisionView | ProposeDecision) -> dict[str, Any]:
     """Return the event fields common to all decisions: summary, date, appeal terms and client."""
-    terms, now = case.type.definition, case.work.now
+    terms, now, earlier = case.type.definition, case.work.now, case.row.earlier_decisions
     return {
+        "earlier_decided_at": earlier[-1].decided_at if earlier else None,
         **letter_summary.of_decision(case, decision, _lapses_at(case)),
         "decided_at": now,
         "appeal_until": appeal_until(now, terms.appeal_weeks),
@@ -213,6 +214,7 @@ def _decision(case: LockedCase, request: DecideCase) -> DecisionView:
         basis = proposal.legal_basis or None  # proposals from earlier releases have none
     return DecisionView(
         outcome=outcome,
+        drawings=drawings.current(case) if outcome in APPROVED else [],
         legal_basis=_legal_basis(case, outcome, basis),
         conditions=proposal.conditions if request.conditions is None else request.conditions,
         undocumented=proposal.undocumented

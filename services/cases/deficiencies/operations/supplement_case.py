@@ -15,8 +15,9 @@ from services.cases.contract.events.deficiencies import SupplementSent
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer
-from services.cases.deficiencies import other_changes
+from services.cases.deficiencies import other_changes, versions
 from services.cases.domain.submissions import with_files
+from services.cases.effects.references import refer_anew
 from services.cases.model import LetterItem
 from services.cases.store import clocks, documents, letters, submissions
 from services.chassis.db.work import Work
@@ -44,6 +45,9 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     files = list(dict.fromkeys([*files, *request.document_ids, *scans]))
     documents.mark_submitted(work, request.case_id, files)
     letter, answered, replaced, outcome = _answer_letter(case, request)
+    replaced |= versions.apply(case, request, replaced)
+    if case.row.form.get(case.type.case_field) not in (None, before.get(case.type.case_field)):
+        refer_anew(case)
     _ensure_within_area(case, request, answered)
     if work.checks.apply("rules"):
         _ensure_rules_hold(case, request, answered, before)

@@ -58,8 +58,9 @@ def undo_closing(*statuses: Status) -> tuple[Transition, ...]:
     """Build the transitions that restore a wrongly closed case to its earlier status, with its
     decision intact.
     """
+    guards = ("is_approver", "not_closed_by_ending")
     return tuple(
-        replace(reopen("closed"), target=status, outcome=status, clock="untouched")
+        replace(reopen("closed"), target=status, outcome=status, clock="untouched", guards=guards)
         for status in statuses
     )
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.case import drawings
 from services.cases.case.coordinates import EAST, default_zone
 from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.copying import (
@@ -14,6 +16,7 @@ from services.cases.catalogue.copying import (
     copy_title,
     fitting_answers,
 )
+from services.cases.catalogue.corrections import effect_of
 from services.cases.catalogue.known_answers import about_firm, about_person, only_options
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import CaseNotFound, NotForYourProfession, TypeNotOpen
@@ -40,7 +43,8 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
     """
     actor = work.actor
     case_type = _type_to_begin(work, request.type)
-    reference = _load_own(work, request.reference_case)
+    may_contribute = effect_of(case_type) in ("holds", "amends")
+    reference = _load_own(work, request.reference_case, or_contributing=may_contribute)
     source = _load_own(work, request.copy_of)
     copied, title = CopiedAnswers(), request.title
     if source is not None:
@@ -68,6 +72,7 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
             prefilled=sorted(known.keys() - copied.values.keys()),
         ),
     )
+    drawings.set_replaced(draft, request.replaces_drawings)
     draft.row.channel = "one_page" if request.one_page else None
     return draft.view()
 
@@ -93,23 +98,32 @@ def _ensure_may_begin(work: Work, case_type: CaseType) -> None:
         raise TypeNotOpen(opens_at=None, closes_at=terms.closes_at.isoformat())
 
 
-def _load_own(work: Work, case_id: str | None) -> VisibleCase | None:
+def _load_own(
+    work: Work, case_id: str | None, *, or_contributing: bool = False
+) -> VisibleCase | None:
     """Load a case to copy from; only the applicant firm may copy its answers."""
     if not case_id:
         return None
     case = VisibleCase.load(work, case_id)
-    if access.access_level_of(case.row, work.actor) != "applicant":
+    standing = access.access_level_of(case.row, work.actor)
+    if standing != "applicant" and not (or_contributing and standing == "contribute"):
         raise CaseNotFound
     return case
 
 
 def _reference_answers(reference: VisibleCase, case_type: CaseType) -> Form:
-    """Return answers prefilled from the referenced case: its number and the shared fields."""
-    form = reference.row.form_for(reference.actor)
+    """Return the referenced case's number and shared answers; after a statement, all that fit."""
+    row, form = reference.row, reference.row.form_for(reference.actor)
+    form = without_reference(row.roles, form) if reference.by_party else form
     changed = affected(form, redefined(reference.type.definition, case_type.definition))
     answers = reference.type.roles.read({x: form[x] for x in form if x not in changed})
-    answers["followed_case"] = reference.row.number
-    return dict(fitting_answers(["followed_case", *prefill().reference], answers, case_type))
+    shared = dict(fitting_answers(prefill().reference, answers, case_type))
+    if reference.is_statement and case_type.property_field:
+        copied = copy_answers(reference.type, form, case_type, local_day(reference.work.now)).values
+        return {x: copied[x] for x in copied if x not in prefill().not_continued} | shared
+    return shared | dict(
+        fitting_answers(["followed_case"], {"followed_case": row.number}, case_type)
+    )
 
 
 def _known_answers(work: Work, case_type: CaseType, applicant: Applicant, copied: Form) -> Form:

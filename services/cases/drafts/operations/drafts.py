@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.case import answer_warnings, on_behalf
+from services.cases.case.form_problems import find_problems
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.service_area import find_outside
 from services.cases.case.versions import ensure_draft_version
@@ -186,7 +187,7 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
     """
     case = VisibleCase.load(work, request.case_id)
     outside = find_outside(case)
-    problems = [*case.find_problems(), *(outside if work.checks.apply("area") else [])]
+    problems = [*find_problems(case), *(outside if work.checks.apply("area") else [])]
     incomplete = {problem.step for problem in problems}
     steps = [step.key for step in case.type.definition.steps]
     is_draft = case.row.status == "draft"

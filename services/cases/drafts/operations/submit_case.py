@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import answer_warnings
+from services.cases.case import answer_warnings, drawings
 from services.cases.case.locked import LockedCase
 from services.cases.case.service_area import find_outside
 from services.cases.case.versions import ensure_draft_version
@@ -13,6 +13,7 @@ from services.cases.contract.operations.drafts import SubmitCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import PersonRef
 from services.cases.drafts.receiving import receive
+from services.cases.parties.invitations import invite_firms_of_statement
 from services.cases.store import documents, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError
@@ -41,6 +42,7 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         if work.checks.apply("area"):
             _ensure_within_area(case)
         case.set_form(case.type.visible(row.form))
+        drawings.set_replaced(case, request.replaces_drawings)
         attached = case.type.attachments(row.form)
         files = documents.mark_submitted(work, row.id, attached)
         row.submitted_at = work.now
@@ -49,7 +51,8 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         case.emit(CaseSubmitted, document_ids=list(attached))  # only for the audit log
         filenames = {document_id: file.filename for document_id, file in files.items()}
         receive(case, filenames, by=Actor.system("cases", row.utility))
-        if row.intake_rules is None:
+        has_invited = invite_firms_of_statement(case)
+        if row.intake_rules is None and not has_invited:
             return case.view(same_related=True)
     intake.accept_if_ready(work, row)
     return case.view()

@@ -61,6 +61,7 @@ def _order(work: Work, row: WorkOrder, window: OrderTime) -> CalendarEntry:
         title=order_kinds()[row.kind].label,
         case=CaseLink(case_id=row.case_id, number=row.case_number),
         firm=row.firm,
+        is_held=row.is_held,
         firm_suspended=row.shows_suspension_to(work.actor),
         place=row.place,
         zone=row.zone,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case.visible import case_row
+from services.cases.case.rows import case_row
 from services.cases.case_types.operations.catalogue import list_case_types
 from services.cases.completion.operations.duties import list_duties
 from services.cases.contract.operations.calendar import GetCalendar

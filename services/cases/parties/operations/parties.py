@@ -14,7 +14,6 @@ from services.cases.contract.events.firms_on_case import (
     OwnReferenceChanged,
     PartyAnswered,
     PartyEnded,
-    PartyInvited,
 )
 from services.cases.contract.operations.parties import (
     AnswerInvitation,
@@ -38,9 +37,9 @@ from services.cases.contract.types.parties import (
 from services.cases.domain.statuses import ENDED
 from services.cases.model import Case, CaseParty, PreviousFirm
 from services.cases.model.case_indexes import OWN_REFERENCE
+from services.cases.parties.invitations import invite
 from services.cases.store import identity, orders, parties, previous_firms
 from services.chassis.db.work import Work
-from services.chassis.ids import new_id
 from services.chassis.messages import Nothing
 
 
@@ -57,21 +56,7 @@ def invite_party(request: InviteParty, work: Work) -> CaseView:
     current = parties.list_current(work.session, request.case_id)
     if any(party.firm_id == firm.firm_id for party in current):
         raise FirmCannotTakePart(reason="already")
-    party = CaseParty(
-        id=new_id(),
-        case_id=request.case_id,
-        utility=case.row.utility,
-        firm=firm.ref,
-        role=request.role,
-        right=request.right,
-        state="invited",
-        invited_by_id=work.actor.user_id,
-        invited_by_name=work.actor.name,
-        invited_at=work.now,
-    )
-    work.session.add(party)
-    case.note("invite_party", {"firm": party.firm.name, "role": party.role})
-    case.emit(PartyInvited, party_id=party.id, party=party.firm, role=party.role, right=party.right)
+    invite(case, firm.ref, request.role, request.right)
     return case.view()
 
 

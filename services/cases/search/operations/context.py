@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.case.guarded import GuardedCase
-from services.cases.case.visible import shared_fields
+from services.cases.case.rows import shared_fields
 from services.cases.contract.operations.context import ListCasesOnProperty, ReportPresence
 from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.context import CasesOnProperty, Colleagues

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.case.guarded import GuardedCase
-from services.cases.case.visible import shared_fields
+from services.cases.case.rows import shared_fields
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.operations.jobs import ListJobs

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case.visible import case_row
+from services.cases.case.rows import case_row
 from services.cases.catalogue.common_types import common_types
 from services.cases.contract.operations.overview import (
     CountCases,
@@ -47,6 +47,7 @@ def list_usual_types(_request: ListUsualTypes, work: Work) -> UsualTypes:
         for each in case_types.list_newest(work.session, actor.utility, work.now)
         if each.definition.code not in rules.not_offered
         and each.definition.lifecycle != "appeal"
+        and each.definition.is_listed
         and each.definition.is_open(work.now)
         and not actor.professions.isdisjoint(each.definition.professions)
     }

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from services.cases.case.own_reference import without_reference
-from services.cases.case.visible import VisibleCase, case_row
+from services.cases.case.rows import case_row
+from services.cases.case.visible import VisibleCase
 from services.cases.contract.operations.reading import (
     GetCase,
     GetCaseForStream,

@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import Any
 
 from services.cases.case import records
+from services.cases.case.form_problems import find_reference_problems
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.service_area import find_outside
@@ -29,8 +30,9 @@ from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import ClientView
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.drafts.receiving import lock_followed_case, receive, refer
+from services.cases.drafts.receiving import receive
 from services.cases.drafts.withdrawal import withdraw
+from services.cases.effects.references import lock_followed_case, refer
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import case_types, identity, submissions, zones
 from services.chassis.db.work import Work
@@ -71,7 +73,7 @@ def register_case(request: RegisterCase, work: Work) -> CaseView:
 def _ensure_reference_holds(case: LockedCase) -> None:
     """Raise InvalidForm unless the case that the form names, if any, can be referred to."""
     row, name = case.row, case.type.case_field
-    code = next((x.code for x in case.find_reference_problems(row.form)), "")
+    code = next((x.code for x in find_reference_problems(case, row.form)), "")
     if row.lifecycle == "appeal" and (decided := lock_followed_case(case)):
         decided_at = decided.row.decided_at
         if not decided.can_be_appealed:

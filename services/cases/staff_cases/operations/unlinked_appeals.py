@@ -16,7 +16,7 @@ from services.cases.contract.operations.staff_cases import LinkAppeal, ListUnlin
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import CaseLink
 from services.cases.contract.types.registration import UnlinkedAppeal, UnlinkedAppeals
-from services.cases.drafts.receiving import lock_followed_case
+from services.cases.effects.references import lock_followed_case
 from services.cases.store import paper_appeals
 from services.chassis.db.work import Work
 

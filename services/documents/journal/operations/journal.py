@@ -49,7 +49,8 @@ def list_documents(request: ListDocuments, work: Work) -> DocumentList:
     rows = documents.list_for_case(work.session, work.actor, request.case_id)
     ids = [row.id for row in rows]
     shieldings = documents.find_visible_shieldings(work.session, work.actor, ids)
-    return DocumentList(items=[row.view(shieldings.get(row.id)) for row in rows])
+    views = (row.view(shieldings.get(row.id)) for row in rows)
+    return DocumentList(items=[each.as_part_of(request.case_id) for each in views])
 
 
 def list_journal(request: ListJournal, work: Work) -> JournalPage:
@@ -135,7 +136,7 @@ def open_case_files(request: OpenCaseFiles, work: Work) -> CaseFiles:
     files = []
     for row in bundle.documents:
         _open(work, row)
-        view = row.view(bundle.shieldings.get(row.id))
+        view = row.view(bundle.shieldings.get(row.id)).as_part_of(request.case_id)
         files.append(CaseFile(document=view, key=content_key(row.sha256 or "")))
     return CaseFiles(items=files, omitted=bundle.omitted)
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.events.drafts import FilesRemoved
+from services.cases.contract.events.effects import CaseAffected
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase
 from services.cases.contract.events.journal import JournalRestated
 from services.cases.contract.events.legacy_cases import LegacyCasesBrought
@@ -31,6 +32,11 @@ def follow_case(event: CaseEvent, work: Work) -> None:
 def on_case_transferred(event: FirmChangedOnCase, work: Work) -> None:
     follow_case(event, work)
     follow_transfer(work, event.case_id, work.cause.at if work.cause else work.now)
+
+
+def on_case_affected(event: CaseAffected, work: Work) -> None:
+    follow_case(event, work)
+    documents.share(work.session, event)
 
 
 def on_case_withdrawn(event: CaseWithdrawn, work: Work) -> None:

@@ -1,4 +1,5 @@
 # Fictional values of realistic length for message previews: one for all languages, or one per language.
+details: {nb: Bruk bare tegningene som står øverst på saken., nn: Bruk berre teikningane som står øvst på saka., en: Use only the drawings at the top of the case.}
 rule: Bytte av vanlig vannmåler
 version: "2"
 unit: Drift

@@ -45,6 +45,7 @@ from services.notify.notifications.case_events import (
     firm,
 )
 from services.notify.notifications.completion_events import COMPLETION_NOTIFICATIONS
+from services.notify.notifications.effect_events import EFFECT_NOTIFICATIONS
 from services.notify.notifications.order_events import ORDER_NOTIFICATIONS, orderer, zone
 from services.notify.notifications.owner_events import OWNER_NOTIFICATIONS, send_owner_link
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS
@@ -55,6 +56,7 @@ _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] =
 for _notification in (
     *NOTIFICATIONS,
     *COMPLETION_NOTIFICATIONS,
+    *EFFECT_NOTIFICATIONS,
     *ORDER_NOTIFICATIONS,
     *REQUEST_NOTIFICATIONS,
     *OWNER_NOTIFICATIONS,

@@ -95,17 +95,23 @@ REFERRING = sorted(
 
 def _said(driver: Driver, code: str, field: str, number: str | None) -> str:
     """Return the validation codes for the case number field only."""
-    shown = {"subscription": "supplement"} if code == "SAN" else {}
+    shown = {
+        "SAN": {"subscription": "supplement"},
+        "PLUG": {"plug_reason": "temporary_ended"},
+    }.get(code, {"application_kind": "changed"} if code.startswith("PASL") else {})
     draft = driver.draft(code, **shown, **{field: number})
     problems = driver.request(CheckCase(case_id=draft.case_id), FIRM).problems
     return ",".join(problem.code for problem in problems if problem.field == field)
 
 
-def test_five_types_name_an_earlier_case() -> None:
+def test_these_types_name_an_earlier_case() -> None:
     assert REFERRING == [
         ("DISP", "followed_case"),
         ("ETTER", "followed_case"),
         ("KLAGE", "followed_case"),
+        ("PASL-FETT", "followed_case"),
+        ("PASL-OLJE", "followed_case"),
+        ("PLUG", "followed_case"),
         ("REV", "followed_case"),
         ("SAN", "earlier_case"),
     ]
@@ -130,7 +136,9 @@ def test_case_number_reveals_nothing_about_foreign_cases(
     for number in (theirs.number, elsewhere_alone, "VA-2019-000001"):
         assert _said(driver, code, field, number) == "case_unknown"
     monkeypatch.setattr("services.cases.store.cases.visible", lambda _actor: true())
-    assert _said(driver, code, field, theirs.number) == "", "without the predicate it is taken"
+    monkeypatch.setattr("services.cases.store.access.access_level_of", lambda *_: "applicant")
+    said = _said(driver, code, field, theirs.number)
+    assert said in ("", "case_of_other_type"), "without the predicate it is found"
 
 
 @pytest.mark.parametrize("code", ["KLAGE", "SAN"])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case.visible import shared_fields
+from services.cases.case.rows import shared_fields
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.store import cases, list_rows
 from services.chassis.db.transaction import begin

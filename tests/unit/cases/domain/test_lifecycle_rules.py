@@ -35,7 +35,8 @@ def statuses_with(action, kind, side):
     [
         ("firm", "submit", {"draft"}),
         ("firm", "withdraw", {"draft", "submitted", "awaiting_approval", *UNDECIDED}),
-        ("firm", "supplement", {"awaiting_approval", *UNDECIDED}),
+        ("firm", "supplement", {"awaiting_approval", *UNDECIDED, *PERMITTED, *AT_WORK}),
+        ("staff", "reverse_decision", {*DECIDED, *AT_WORK, "closed"}),
         ("firm", "appeal", {*DECIDED, *AT_WORK, "closed"}),
         ("firm", "report_start", PERMITTED),
         ("firm", "deliver_completion", {*PERMITTED, "under_construction"}),

@@ -61,6 +61,8 @@ audit:
     days: Days
     may_decide_alone: May decide alone
     decide_alone: Deciding alone
+    earlier_decided_at: Earlier decision
+    respond_by: Deadline for comments
     decided_at: Decided
     decided_by: Decided by
     declined_by: Returned by

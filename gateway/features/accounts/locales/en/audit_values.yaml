@@ -65,6 +65,9 @@ audit:
       waiting: Waiting
     step:
       admitted: Admitted
+      announced: Notice given
+      dropped: Notice withdrawn
+      reversed: Reversed
       overturned: Overturned
       cancelled: Registered by mistake
       rejected: Rejected

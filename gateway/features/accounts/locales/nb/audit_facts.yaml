@@ -61,6 +61,8 @@ audit:
     days: Dager
     may_decide_alone: Kan vedta alene
     decide_alone: Vedtak alene
+    earlier_decided_at: Tidligere vedtak
+    respond_by: Frist for uttalelse
     decided_at: Vedtatt
     decided_by: Vedtatt av
     declined_by: Sendt tilbake av

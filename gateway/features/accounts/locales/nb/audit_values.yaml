@@ -65,6 +65,9 @@ audit:
       waiting: Venter
     step:
       admitted: Tatt under behandling
+      announced: Varslet
+      dropped: Varselet er trukket
+      reversed: Omgjort av eget tiltak
       overturned: Omgjort
       cancelled: Registrert ved en feil
       rejected: Avvist

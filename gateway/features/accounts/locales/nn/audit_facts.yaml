@@ -61,6 +61,8 @@ audit:
     days: Dagar
     may_decide_alone: Kan vedta åleine
     decide_alone: Vedtak åleine
+    earlier_decided_at: Tidlegare vedtak
+    respond_by: Frist for fråsegn
     decided_at: Vedteke
     decided_by: Vedteke av
     declined_by: Sendt tilbake av

@@ -65,6 +65,9 @@ audit:
       waiting: Ventar
     step:
       admitted: Teken under behandling
+      announced: Varsla
+      dropped: Varselet er trekt
+      reversed: Gjort om av eige tiltak
       overturned: Gjort om
       cancelled: Registrert ved ein feil
       rejected: Avvist

@@ -16,6 +16,10 @@ field:
   case_unknown: We cannot find the case. Check the case number.
   case_not_open: The case is closed or has not been submitted.
   case_not_approved: The case is not approved.
+  case_not_permit: The case has no approved permit.
+  case_not_yours: You may not change this case. Ask the firm that applied to do so.
+  case_not_main: Give the number of the main case, not that of an exemption or revised plans.
+  case_of_other_type: The case is about another kind of permit. Check the case number.
   case_not_decided: No decision has been made on the case, or it has already been appealed. Send a further appeal as a message in that case.
 catalogue:
   closes: "Open {day}"

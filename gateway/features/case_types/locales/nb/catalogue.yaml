@@ -16,6 +16,10 @@ field:
   case_unknown: Vi finner ikke saken. Sjekk saksnummeret.
   case_not_open: Saken er avsluttet, eller ikke sendt inn.
   case_not_approved: Saken er ikke godkjent.
+  case_not_permit: Saken har ingen godkjent tillatelse.
+  case_not_yours: Dere har ikke rett til å endre denne saken. Be foretaket som søkte, om å gjøre det.
+  case_not_main: Oppgi nummeret på hovedsaken, ikke på en dispensasjon eller reviderte planer.
+  case_of_other_type: Saken gjelder en annen slags tillatelse. Kontroller saksnummeret.
   case_not_decided: Det er ikke gjort vedtak i saken, eller vedtaket er allerede påklaget. En klage til sendes som melding i den saken.
 catalogue:
   closes: "Åpen {day}"

@@ -16,6 +16,10 @@ field:
   case_unknown: Vi finn ikkje saka. Sjekk saksnummeret.
   case_not_open: Saka er avslutta, eller ikkje send inn.
   case_not_approved: Saka er ikkje godkjend.
+  case_not_permit: Saka har ikkje noko godkjent løyve.
+  case_not_yours: De har ikkje rett til å endre denne saka. Be føretaket som søkte, om å gjere det.
+  case_not_main: Oppgi nummeret på hovudsaka, ikkje på ein dispensasjon eller reviderte planar.
+  case_of_other_type: Saka gjeld eit anna slag løyve. Kontroller saksnummeret.
   case_not_decided: Det er ikkje gjort vedtak i saka, eller vedtaket er alt påklaga. Ei klage til sender du som melding i den saka.
 catalogue:
   closes: "Open {day}"

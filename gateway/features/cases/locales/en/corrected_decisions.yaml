@@ -8,7 +8,7 @@ timeline:
 reason:
   no_decision: The case has no decision to correct.
 field:
-  same_number: You can correct a condition, but not remove or split it. To add a condition, reopen the case.
+  same_number: You can correct a condition, but not remove or split it. To add a condition, reverse the decision.
   unchanged: Nothing has been changed.
 decision:
   correct_words: For typos and other obvious errors. The applicant gets a new letter, marked as corrected, which replaces the first. The outcome and decision date do not change.

@@ -110,7 +110,7 @@ life:
   reopen_by_approver: An approver can reopen the case.
   reopen_closed_words: The case returns to the status it had before it was closed. The reasons appear in the history.
   again: New application based on this one
-  more: Add more to the case
+  more: Send a drawing or document
   more_text: What do you want to add?
   more_files: Files
   more_send: Submit

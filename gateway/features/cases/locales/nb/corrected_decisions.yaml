@@ -8,7 +8,7 @@ timeline:
 reason:
   no_decision: Saken har ikke noe vedtak å rette.
 field:
-  same_number: Hvert vilkår kan rettes, men ikke fjernes eller deles. Trengs et nytt vilkår, må saken åpnes igjen.
+  same_number: Hvert vilkår kan rettes, men ikke fjernes eller deles. Trengs et nytt vilkår, må vedtaket omgjøres.
   unchanged: Ingenting er endret.
 decision:
   correct_words: For skrivefeil og andre åpenbare feil. Søkeren får et nytt brev som er merket som rettet og erstatter det første. Utfallet og datoen for vedtaket står.

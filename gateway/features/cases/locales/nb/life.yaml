@@ -110,7 +110,7 @@ life:
   reopen_by_approver: En godkjenner kan åpne saken igjen.
   reopen_closed_words: Saken blir som den var før den ble avsluttet. Begrunnelsen står i historikken.
   again: Ny søknad basert på denne
-  more: Send mer til saken
+  more: Send tegning eller dokument
   more_text: Hva vil dere legge til?
   more_files: Filer
   more_send: Send inn

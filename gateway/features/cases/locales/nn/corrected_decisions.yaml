@@ -8,7 +8,7 @@ timeline:
 reason:
   no_decision: Saka har ikkje noko vedtak å rette.
 field:
-  same_number: Kvart vilkår kan rettast, men ikkje fjernast eller delast. Trengst eit nytt vilkår, må saka opnast att.
+  same_number: Kvart vilkår kan rettast, men ikkje fjernast eller delast. Trengst eit nytt vilkår, må vedtaket gjerast om.
   unchanged: Ingenting er endra.
 decision:
   correct_words: For skrivefeil og andre openberre feil. Søkjaren får eit nytt brev som er merkt som retta og erstattar det første. Utfallet og datoen for vedtaket står.

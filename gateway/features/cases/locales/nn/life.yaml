@@ -110,7 +110,7 @@ life:
   reopen_by_approver: Ein godkjennar kan opne saka igjen.
   reopen_closed_words: Saka blir som ho var før ho vart avslutta. Grunngjevinga står i historikken.
   again: Ny søknad basert på denne
-  more: Send meir til saka
+  more: Send teikning eller dokument
   more_text: Kva vil de leggje til?
   more_files: Filer
   more_send: Send inn

@@ -68,6 +68,8 @@ wording:
     completion_letter: Sentence with a link to the completion letter
     count: Count
     day: Date
+    details: What has changed
+    cases: The cases concerned
     deadline: Deadline
     due: Reply deadline
     duties: Remaining obligations

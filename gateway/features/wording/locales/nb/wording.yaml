@@ -68,6 +68,8 @@ wording:
     completion_letter: Setning med lenke til ferdigbrevet
     count: Antall
     day: Dato
+    details: Hva som er endret
+    cases: Sakene det gjelder
     deadline: Frist
     due: Svarfrist
     duties: Plikter som gjenstår

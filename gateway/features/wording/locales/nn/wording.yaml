@@ -68,6 +68,8 @@ wording:
     completion_letter: Setning med lenkje til ferdigbrevet
     count: Tal
     day: Dato
+    details: Kva som er endra
+    cases: Sakene det gjeld
     deadline: Frist
     due: Svarfrist
     duties: Plikter som står att

@@ -46,6 +46,12 @@ by_post:
     uphold_decision: The appeal body has decided the appeal, and the decision remains in force.
     notify_of_appeal: Another party has appealed the decision in this case. The decision applies until the appeal is settled, but it may be changed. Contact us if you want a copy of the appeal or wish to comment.
     notify_of_withdrawn_appeal: The other party has withdrawn the appeal, and the decision remains in force.
+    announce_reversal: "We are considering reversing the decision in the case (Public Administration Act § 35). You may comment by {day}. The reason is:"
+    drop_reversal: "We withdraw the notice of reversal, and the decision stands. The reason is:"
+    reverse_decision: "We set the decision aside, and will decide the case again. If work was approved, it must wait for the new decision. The reason is:"
+    release_hold: "The work need not wait for the other case. It may be done as approved in this one. The reason is:"
+    end_permit: "The permit has ended, and you need no longer report on it. The reason is:"
+    restore_permit: "The permit was ended by mistake. It applies again, with the same obligations. The reason is:"
     cancel_appeal: An appeal was registered on this case by mistake. You can disregard it, and the decision remains in force.
   other_party:
     admit_appeal: The other party's appeal came after the deadline, but we will consider it (Public Administration Act section 31).

@@ -99,6 +99,9 @@ decision:
   meaning:
     statement: This is a statement. It does not allow you to start work.
     registration: The approval covers what already exists. You do not report a start or a completion.
+  drawings_heading: Drawings
+  replaces: This decision takes the place of the decision of {day}, which no longer applies.
+  held: The work is on hold because of case {cases}. Do not start or order work until we notify you.
   valid_until: The permit is valid up to and including {day}. If you need it for longer, you must apply again.
   documentation_now: 'You must deliver:'
   start_by: The work must start by {day}, or the approval lapses.

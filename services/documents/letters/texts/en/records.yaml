@@ -56,6 +56,12 @@ record:
     withdraw_appeal: The appeal is withdrawn
     notify_of_appeal: Notice of an appeal
     notify_of_withdrawn_appeal: Notice that the appeal is withdrawn
+    announce_reversal: Advance notice of the reversal of a decision
+    drop_reversal: The notice of reversal is withdrawn
+    reverse_decision: Reversal of a decision
+    release_hold: The hold on the work is released
+    end_permit: The permit has ended
+    restore_permit: The permit applies again
     cancel_appeal: The appeal was registered by mistake
     admit_appeal: The appeal is admitted
     reject_appeal: The appeal is dismissed
@@ -92,3 +98,15 @@ record:
   registered_by: Registered by
   received: Received
   other_party: Another party
+reversal:
+  announce_reversal: This is an advance notice (Public Administration Act § 16), not a decision. The decision applies until we notify you otherwise. Write to us, and give the case number. You have the right to see the case's documents (§§ 18 and 19).
+  reverse_decision: You may appeal the reversal to us in writing within three weeks of receiving this letter (Public Administration Act §§ 28 and 29). Unless we change it, we send the appeal to the appeal body. You have the right to see the case's documents (§§ 18 and 19), and may ask that the reversal does not take effect until the appeal is decided (§ 42). The new decision has its own appeal period.
+  ground:
+    no_detriment: The reversal is not to the detriment of anyone whom the decision is directed at or directly benefits (Public Administration Act § 35, first paragraph a).
+    not_notified: The decision had not reached you (Public Administration Act § 35, first paragraph b).
+    invalid: The decision must be deemed invalid (Public Administration Act § 35, first paragraph c).
+    other_basis: The right to reverse follows from another act, from the decision itself or from general administrative law (Public Administration Act § 35, fifth paragraph).
+  notice_omitted:
+    heard: You have already commented on this, or had reasonable time to (Public Administration Act § 16).
+    urgent: We have not awaited your comments, because the reversal might then have come too late (Public Administration Act § 16, third paragraph a).
+    no_address: We gave no advance notice, because we had no known address (Public Administration Act § 16, third paragraph b).

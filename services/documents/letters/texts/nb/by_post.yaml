@@ -46,6 +46,12 @@ by_post:
     uphold_decision: Klageinstansen har avgjort klagen, og vedtaket står ved lag.
     notify_of_appeal: En annen part har klaget på vedtaket i saken. Vedtaket gjelder til klagen er avgjort, men kan bli endret. Ta kontakt hvis dere vil ha en kopi av klagen eller uttale dere.
     notify_of_withdrawn_appeal: Klagen fra den andre parten er trukket, og vedtaket står ved lag.
+    announce_reversal: "Vi vurderer å omgjøre vedtaket i saken (forvaltningsloven § 35). Dere kan uttale dere innen {day}. Grunnen er:"
+    drop_reversal: "Vi trekker varselet om omgjøring, og vedtaket står ved lag. Grunnen er:"
+    reverse_decision: "Vi opphever vedtaket i saken, og behandler den på nytt. Var arbeid godkjent, må det vente til dere får et nytt vedtak. Grunnen er:"
+    release_hold: "Arbeidet trenger ikke vente på den andre saken. Det kan utføres slik det er godkjent i denne. Grunnen er:"
+    end_permit: "Tillatelsen er avsluttet, og dere skal ikke lenger rapportere om den. Grunnen er:"
+    restore_permit: "Tillatelsen ble avsluttet ved en feil. Den gjelder igjen, med de samme pliktene. Grunnen er:"
     cancel_appeal: En klage ble registrert på denne saken ved en feil. Dere kan se bort fra den, og vedtaket står ved lag.
   # The same, to the holder of a decision that another party has appealed.
   other_party:

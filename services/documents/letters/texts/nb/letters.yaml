@@ -99,6 +99,9 @@ decision:
   meaning:
     statement: Dette er en uttalelse. Den gir ikke rett til å starte arbeid.
     registration: Godkjenningen gjelder det som alt finnes. Dere skal ikke melde oppstart eller ferdig arbeid.
+  drawings_heading: Tegninger
+  replaces: Dette vedtaket kommer i stedet for vedtaket av {day}, som ikke gjelder lenger.
+  held: Arbeidet er stanset på grunn av sak {cases}. Vent med oppstart og bestillinger til dere får beskjed.
   valid_until: Tillatelsen gjelder til og med {day}. Trenger dere den lenger, må dere søke på nytt.
   documentation_now: 'Dere skal levere:'
   start_by: Arbeidet må starte senest {day}. Ellers faller godkjenningen bort.

@@ -56,6 +56,12 @@ record:
     withdraw_appeal: Klagen er trukket
     notify_of_appeal: Varsel om klage
     notify_of_withdrawn_appeal: Varsel om at klagen er trukket
+    announce_reversal: Forhåndsvarsel om omgjøring av vedtak
+    drop_reversal: Varselet om omgjøring er trukket
+    reverse_decision: Omgjøring av vedtak
+    release_hold: Stansen i arbeidet er opphevet
+    end_permit: Tillatelsen er avsluttet
+    restore_permit: Tillatelsen gjelder igjen
     cancel_appeal: Klagen var registrert ved en feil
     admit_appeal: Klagen tas til behandling
     reject_appeal: Klagen er avvist
@@ -92,3 +98,15 @@ record:
   registered_by: Registrert av
   received: Mottatt
   other_party: En annen part
+reversal:
+  announce_reversal: Dette er et forhåndsvarsel (forvaltningsloven § 16), ikke et vedtak. Vedtaket gjelder til dere får annen beskjed. Skriv til oss, og oppgi saksnummeret. Dere har rett til å se dokumentene i saken (§§ 18 og 19).
+  reverse_decision: Dere kan klage skriftlig til oss på omgjøringen innen tre uker fra dere mottar dette brevet (forvaltningsloven §§ 28 og 29). Endrer vi den ikke, sender vi klagen til klageinstansen. Dere har rett til å se dokumentene i saken (§§ 18 og 19), og kan be om at omgjøringen ikke blir gjennomført før klagen er avgjort (§ 42). Det nye vedtaket får sin egen klagefrist.
+  ground:
+    no_detriment: Omgjøringen er ikke til skade for noen som vedtaket retter seg mot eller direkte tilgodeser (forvaltningsloven § 35 første ledd bokstav a).
+    not_notified: Vedtaket var ikke kommet fram til dere (forvaltningsloven § 35 første ledd bokstav b).
+    invalid: Vedtaket må anses ugyldig (forvaltningsloven § 35 første ledd bokstav c).
+    other_basis: Adgangen til å omgjøre følger av annen lov, av vedtaket selv eller av alminnelige forvaltningsrettslige regler (forvaltningsloven § 35 femte ledd).
+  notice_omitted:
+    heard: Dere har alt uttalt dere om dette, eller hatt rimelig tid til det (forvaltningsloven § 16).
+    urgent: Vi har ikke ventet på en uttalelse, fordi omgjøringen ellers kunne kommet for sent (forvaltningsloven § 16 tredje ledd bokstav a).
+    no_address: Vi har ikke varslet på forhånd, fordi vi ikke hadde noen kjent adresse (forvaltningsloven § 16 tredje ledd bokstav b).

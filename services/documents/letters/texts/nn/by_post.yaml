@@ -46,6 +46,12 @@ by_post:
     uphold_decision: Klageinstansen har avgjort klaga, og vedtaket står ved lag.
     notify_of_appeal: Ein annan part har klaga på vedtaket i saka. Vedtaket gjeld til klaga er avgjord, men kan bli endra. Ta kontakt om de vil ha ein kopi av klaga eller uttale dykk.
     notify_of_withdrawn_appeal: Klaga frå den andre parten er trekt, og vedtaket står ved lag.
+    announce_reversal: "Vi vurderer å gjere om vedtaket i saka (forvaltningslova § 35). De kan uttale dykk innan {day}. Grunnen er:"
+    drop_reversal: "Vi trekkjer varselet om omgjering, og vedtaket står ved lag. Grunnen er:"
+    reverse_decision: "Vi opphevar vedtaket i saka, og behandlar ho på nytt. Var arbeid godkjent, må det vente til de får eit nytt vedtak. Grunnen er:"
+    release_hold: "Arbeidet treng ikkje vente på den andre saka. Det kan utførast slik det er godkjent i denne. Grunnen er:"
+    end_permit: "Løyvet er avslutta, og de skal ikkje lenger rapportere om det. Grunnen er:"
+    restore_permit: "Løyvet vart avslutta ved ein feil. Det gjeld igjen, med dei same pliktene. Grunnen er:"
     cancel_appeal: Ei klage vart registrert på denne saka ved ein feil. De kan sjå bort frå henne, og vedtaket står ved lag.
   other_party:
     admit_appeal: Klaga frå den andre parten kom etter fristen, men vi behandlar henne likevel (forvaltningslova § 31).

@@ -99,6 +99,9 @@ decision:
   meaning:
     statement: Dette er ei fråsegn. Ho gir ikkje rett til å starte arbeid.
     registration: Godkjenninga gjeld det som alt finst. De skal ikkje melde oppstart eller ferdig arbeid.
+  drawings_heading: Teikningar
+  replaces: Dette vedtaket kjem i staden for vedtaket av {day}, som ikkje gjeld lenger.
+  held: Arbeidet er stansa på grunn av sak {cases}. Vent med oppstart og bestillingar til de får beskjed.
   valid_until: Løyvet gjeld til og med {day}. Treng de det lenger, må de søkje på nytt.
   documentation_now: 'De skal levere:'
   start_by: Arbeidet må starte seinast {day}. Elles fell godkjenninga bort.

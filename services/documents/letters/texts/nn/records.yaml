@@ -56,6 +56,12 @@ record:
     withdraw_appeal: Klaga er trekt
     notify_of_appeal: Varsel om klage
     notify_of_withdrawn_appeal: Varsel om at klaga er trekt
+    announce_reversal: Førehandsvarsel om omgjering av vedtak
+    drop_reversal: Varselet om omgjering er trekt
+    reverse_decision: Omgjering av vedtak
+    release_hold: Stansen i arbeidet er oppheva
+    end_permit: Løyvet er avslutta
+    restore_permit: Løyvet gjeld igjen
     cancel_appeal: Klaga var registrert ved ein feil
     admit_appeal: Klaga blir teken til behandling
     reject_appeal: Klaga er avvist
@@ -92,3 +98,15 @@ record:
   registered_by: Registrert av
   received: Motteke
   other_party: Ein annan part
+reversal:
+  announce_reversal: Dette er eit førehandsvarsel (forvaltningslova § 16), ikkje eit vedtak. Vedtaket gjeld til de får annan beskjed. Skriv til oss, og oppgi saksnummeret. De har rett til å sjå dokumenta i saka (§§ 18 og 19).
+  reverse_decision: De kan klage skriftleg til oss på omgjeringa innan tre veker frå de får dette brevet (forvaltningslova §§ 28 og 29). Endrar vi ho ikkje, sender vi klaga til klageinstansen. De har rett til å sjå dokumenta i saka (§§ 18 og 19), og kan be om at omgjeringa ikkje blir gjennomført før klaga er avgjord (§ 42). Det nye vedtaket får sin eigen klagefrist.
+  ground:
+    no_detriment: Omgjeringa er ikkje til skade for nokon som vedtaket rettar seg mot eller direkte tilgodeser (forvaltningslova § 35 første ledd bokstav a).
+    not_notified: Vedtaket var ikkje kome fram til dykk (forvaltningslova § 35 første ledd bokstav b).
+    invalid: Vedtaket må reknast som ugyldig (forvaltningslova § 35 første ledd bokstav c).
+    other_basis: Høvet til å gjere om følgjer av anna lov, av vedtaket sjølv eller av allmenne forvaltningsrettslege reglar (forvaltningslova § 35 femte ledd).
+  notice_omitted:
+    heard: De har alt uttalt dykk om dette, eller hatt rimeleg tid til det (forvaltningslova § 16).
+    urgent: Vi har ikkje venta på ei fråsegn, fordi omgjeringa elles kunne kome for seint (forvaltningslova § 16 tredje ledd bokstav a).
+    no_address: Vi har ikkje varsla på førehand, fordi vi ikkje hadde nokon kjend adresse (forvaltningslova § 16 tredje ledd bokstav b).

@@ -15,7 +15,7 @@ owner_news:
   revoked: The repair order or its notice no longer applies
   reopened: We are handling the case about your property again
   upheld: The decision remains in force after the appeal
-  set_aside: The decision is overturned on appeal
+  set_aside: The decision is set aside
   resumed: The repair order applies again
   repaired: The fault is repaired, and we will issue no order
 owner_next:

@@ -15,7 +15,7 @@ owner_news:
   revoked: Pålegget eller varselet gjelder ikke lenger
   reopened: Vi behandler saken om eiendommen din på nytt
   upheld: Vedtaket står ved lag etter klagen
-  set_aside: Vedtaket er opphevet etter klage
+  set_aside: Vedtaket er opphevet
   resumed: Pålegget gjelder igjen
   repaired: Feilen er utbedret, og vi gir ikke pålegg
 owner_next:

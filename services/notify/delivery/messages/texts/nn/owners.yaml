@@ -15,7 +15,7 @@ owner_news:
   revoked: Pålegget eller varselet gjeld ikkje lenger
   reopened: Vi behandlar saka om eigedomen din på nytt
   upheld: Vedtaket står ved lag etter klaga
-  set_aside: Vedtaket er oppheva etter klage
+  set_aside: Vedtaket er oppheva
   resumed: Pålegget gjeld igjen
   repaired: Feilen er utbetra, og vi gir ikkje pålegg
 owner_next:

@@ -1,0 +1,22 @@
+"""The periodic task that derives the effects of cases from earlier releases."""
+
+from __future__ import annotations
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.case.sweeping import lock_as_system
+from services.cases.effects import store
+from services.cases.effects.refresh import change, refresh
+from services.cases.model import Case
+from services.cases.store import cases
+from services.chassis.db.work import Work
+
+
+def derive_effects(work: Work) -> int:
+    """Find the followers of a batch of cases in their history, and apply their effects."""
+    rows = store.take_backlog(work.session)
+    for row in rows:
+        referring = [x for x in cases.list_history(work.session, row.id) if x.action == "refer"]
+        found = (work.session.get(Case, each.facts.get("case_id", "")) for each in referring)
+        change(row, followers=[x.id for x in found if x and GuardedCase(work, x).effect])
+        refresh(lock_as_system(work, row))
+    return len(rows)

@@ -1,0 +1,4 @@
+audience: person
+urgency: ordinary
+channels: [sms, email]
+values: [number, type, place, title, details, link]

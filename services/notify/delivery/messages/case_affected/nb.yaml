@@ -1,0 +1,10 @@
+sms: "Sak {number}: {title}. Les mer: {link} Hilsen {utility}"
+email:
+  subject: "Sak {number}: {title}"
+  body: |
+    Hei!
+
+    Dette gjelder sak {number} ({type}, {place}).
+
+    {details}
+  action: Åpne saken

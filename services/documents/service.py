@@ -20,7 +20,6 @@ from services.cases.contract.events.decisions import (
     DecisionRecorded,
     ProposalDeclined,
     ProposalTakenBack,
-    ReversalHandled,
     StatementGiven,
 )
 from services.cases.contract.events.deficiencies import (
@@ -133,7 +132,6 @@ class DocumentsService:
     follow_case = listen(
         cases.follow_case,
         AppealHandled,
-        ReversalHandled,
         CaseAssigned,
         CaseClosed,
         CaseCreated,
@@ -180,6 +178,7 @@ class DocumentsService:
     )
     on_case_transferred = listen(cases.on_case_transferred)
     on_case_affected = listen(cases.on_case_affected)
+    on_reversal_handled = listen(cases.on_reversal_handled)
     on_case_withdrawn = listen(cases.on_case_withdrawn)
     on_files_sent = listen(
         cases.on_files_sent,

@@ -167,6 +167,7 @@ NOTED = frozenset(
             for step in ("requested", "granted", "refused", "withdrawn", "expired")
         ),
         "accept_invitation",
+        "appeal_reversal",
         "ask_for_new_application",
         "attach_firm",
         "decline_invitation",

@@ -13,7 +13,7 @@ from fastapi import Response
 from starlette.background import BackgroundTask
 
 from gateway.features.cases.changes import changes_by_item, sketch
-from gateway.features.cases.progress import ENDED, is_closed_unapproved, progress_steps
+from gateway.features.cases.progress import ENDED, HANDLED, is_closed_unapproved, progress_steps
 from gateway.platform.resources import GATEWAY
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
@@ -68,6 +68,7 @@ class CasePageData:
             ),
             "is_completed_before_decision": self._is_completed_before_decision,
             "sent_later": self._sent_later,
+            "is_set_aside": self._is_set_aside,
             "own_followers": self._own_followers,
             "names_no_permit": self._names_no_permit,
             "dialogue": self.dialogue,
@@ -114,6 +115,12 @@ class CasePageData:
             if (entry.action == "supplement" and not entry.facts.get("letter"))
             or (entry.action == "refer" and entry.facts.get("number") != appeal_case)
         ]
+
+    @property
+    def _is_set_aside(self) -> bool:
+        """Whether the case is handled again, after its decision or acceptance was taken back."""
+        is_undone = any(each.action == "reopen_notice" for each in self.timeline)
+        return self.case.status in HANDLED and bool(is_undone or self.case.earlier_decisions)
 
     @property
     def _own_followers(self) -> set[str]:

@@ -21,6 +21,7 @@ _STEP_OF_STATUS: dict[Status, int] = {
     "closed": 5,
 }
 """The progress step of each status. Other statuses belong to the `handled` step."""
+HANDLED = ("received", "in_progress", "information_requested", "supplemented", "awaiting_approval")
 ENDED: list[Status] = ["closed", "closed_unanswered", "withdrawn", "lapsed", "dismissed", "refused"]
 _ENDED_EARLY: frozenset[Status] = frozenset(
     {"refused", "dismissed", "withdrawn", "lapsed", "closed_unanswered"}

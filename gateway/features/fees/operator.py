@@ -16,6 +16,7 @@ from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.fees import (
     MAX_AMOUNT_ORE,
     AddPrice,
+    CorrectInvoiceLine,
     GetInvoiceBasis,
     GetPriceList,
     RemovePrice,
@@ -88,6 +89,16 @@ async def waive_line(request: Request, caller: Administrator, line_id: str) -> R
     """Waive a charge, and return to the same page of the period."""
     reason = (await read_form(request)).text("reason")
     await submit(request, caller, WaiveInvoiceLine, line_id=line_id, reason=reason)
+    return redirect(f"/fakturagrunnlag?{urlencode(_chosen(request))}")
+
+
+@router.post("/fakturagrunnlag/{line_id}/rett")
+@on_refusal(show_invoice_basis, amount_ore="amount")
+async def correct_line(request: Request, caller: Administrator, line_id: str) -> Response:
+    """Charge another amount, and return to the same page of the period."""
+    form = await read_form(request)
+    values = {"amount_ore": _in_ore(form), "reason": form.text("reason")}
+    await submit(request, caller, CorrectInvoiceLine, line_id=line_id, **values)
     return redirect(f"/fakturagrunnlag?{urlencode(_chosen(request))}")
 
 

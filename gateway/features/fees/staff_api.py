@@ -14,6 +14,7 @@ from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import validate
 from services.cases.contract.operations.fees import (
     AddPrice,
+    CorrectInvoiceLine,
     GetInvoiceBasis,
     GetPriceList,
     RemovePrice,
@@ -29,6 +30,13 @@ router = resource("operator: fees", *WRITES)
 class Waiver(Message):
     """Why a charge is waived, in 3 to 300 characters."""
 
+    reason: str
+
+
+class Correction(Message):
+    """The right amount excluding VAT, and why, in 3 to 300 characters."""
+
+    amount_ore: int
     reason: str
 
 
@@ -72,3 +80,12 @@ async def waive_invoice_line(
 ) -> InvoiceLine:
     values = {"line_id": line_id, "reason": body.reason}
     return await caller.call(validate(WaiveInvoiceLine, values))
+
+
+@router.post("/operator/invoice-basis/{line_id}/correct", summary="Charge another amount instead")
+async def correct_invoice_line(
+    caller: Annotated[Caller, access_to(CorrectInvoiceLine)],
+    line_id: str,
+    body: Annotated[Correction, STRICT_JSON],
+) -> InvoiceLine:
+    return await caller.call(validate(CorrectInvoiceLine, {"line_id": line_id, **dict(body)}))

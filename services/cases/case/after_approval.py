@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from services.cases.contract.types.completion import Checklist, WorkTerms
 from services.cases.contract.types.enums import OrderKind
-from services.cases.domain.documentation import list_items
+from services.cases.domain.documentation import added_conditions, list_items, own_conditions
 from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import ABANDONED
@@ -62,13 +62,18 @@ class AfterApproval:
         return Checklist(
             items=list_items(
                 terms.documentation,
-                row.decision.conditions if row.decision else [],
-                len(row.earlier_decisions) + 1,
+                self.own_conditions | added_conditions(row.effects.current),
                 completion.list_deliveries(self.session, row.id),
             ),
             completed_on=row.completed_on,
             due_at=row.due_at if row.status in BUILDING else None,
         )
+
+    @property
+    def own_conditions(self) -> dict[str, str]:
+        """The conditions of the case's decision that must be documented, by item."""
+        decision, number = self.row.decision, len(self.row.earlier_decisions) + 1
+        return own_conditions(decision.conditions if decision else [], number)
 
     @property
     def needs_fixing(self) -> bool:

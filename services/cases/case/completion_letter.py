@@ -46,6 +46,7 @@ def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None
         client=case.client,
         summary=summary,
         answers=letter_summary.answers(case),
+        effects=[each for each in row.effects.current if not each.ends_permit],
         remark="" if row.withheld and row.withheld.hides_text(remark) else remark,
     )
 

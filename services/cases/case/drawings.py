@@ -11,6 +11,7 @@ from services.cases.domain.effects import SentDrawings, replaced_by, revise
 from services.cases.model import CaseDocument
 from services.cases.store import documents
 from services.chassis.i18n import LANGUAGES, Language, show_datetime
+from services.chassis.messages import FieldError, InvalidRequest
 
 KINDS = frozenset(
     {
@@ -53,10 +54,23 @@ def follow_supplement(case: GuardedCase, replaced: Mapping[str, str], new: Seque
         case.row.sent_drawings = sent.model_copy(update={"added": added})
 
 
-def set_replaced(case: GuardedCase, replaces: Sequence[str] | None) -> None:
-    """Record which drawings a revision replaces. None leaves an earlier choice."""
-    if replaces is not None and case.effect == "amends":
-        case.row.sent_drawings = _sent(case).model_copy(update={"replaces": list(replaces)})
+def set_replaced(case: GuardedCase, chosen: Sequence[str] | None) -> None:
+    """Record which drawings a revision replaces, given by either of their ids.
+
+    None checks the earlier choice. Raises InvalidRequest for a drawing that the case does not have.
+    """
+    chosen = replaces(case) if chosen is None else chosen
+    main = case.find_followed_case() if case.effect == "amends" else None
+    if chosen is None or main is None:
+        return
+    known = {
+        name: each.first_version
+        for each in current(GuardedCase(case.work, main))
+        for name in (each.document_id, each.first_version)
+    }
+    if not known.keys() >= {*chosen}:
+        raise InvalidRequest(errors=[FieldError(field="replaces_drawings", code="not_replaceable")])
+    case.row.sent_drawings = _sent(case).model_copy(update={"replaces": [known[x] for x in chosen]})
 
 
 def replaces(case: GuardedCase) -> list[str] | None:

@@ -21,7 +21,7 @@ def build(case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
     about = (None if case.type.property_field else case.main_case) or case
     if "client" in facts and (about is not case or (row.withheld and facts["client"])):
         facts["client"] = client_for_firm(about)
-    properties = about.type.properties(about.row.form)
+    properties, own = (each.type.properties(each.row.form) for each in (about, case))
     return event(
         case_id=row.id,
         revision=row.version,
@@ -40,7 +40,7 @@ def build(case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
         registered=case.registered,
         own_reference=row.own_reference,
         properties=[each.line for each in properties],
-        cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
+        cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in own],
         parties=row.parties,
         has_withheld=bool(row.withheld and not row.withheld.is_empty),
         duties_open=row.status in IN_FORCE and case.after_approval.duties_open,

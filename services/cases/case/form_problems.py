@@ -40,6 +40,8 @@ def find_reference_problems(case: GuardedCase, shown: dict[str, Any]) -> Iterato
 def _reference_problem(case: GuardedCase, named: Case | None, field: FieldView) -> str:
     if named is None or named.id == case.row.id:
         return "case_unknown"
+    if case.row.lifecycle == "appeal" and named.is_reversed:
+        return ""
     if field.refers_to and not can_be_referred_to(
         named.status, field.refers_to, may_be_appealed=named.may_be_appealed
     ):

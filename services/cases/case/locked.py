@@ -43,6 +43,8 @@ from services.chassis.text import clean_line
 E = TypeVar("E", bound=CaseEvent)
 _SETTLES_QUESTION_TO_FIRM = frozenset({"supplemented", "statement_given", *DECIDED, *ENDED})
 """Statuses that show that the firm has answered, or that the utility needs no answer."""
+_TIME_AFTER_REFUSAL = timedelta(weeks=3)
+"""How long work can be held by a refused dispensation before the queue marks it as late."""
 
 
 class LockedCase(VisibleCase):
@@ -200,8 +202,8 @@ class LockedCase(VisibleCase):
             row.waiting_on = "firm"
         elif row.status in TO_BE_BUILT and (since := self.after_approval.redelivered_at):
             row.waiting_on, row.due_at = "utility", since
-        elif row.stage == "held" and (approved := row.effects.to_review):
-            row.waiting_on, row.due_at = "utility", approved.at
+        elif row.stage == "held" and (refusal := row.effects.refusal):
+            row.waiting_on, row.due_at = "utility", refusal.at + _TIME_AFTER_REFUSAL
         elif row.decision and (notice := row.decision.reversal) and notice.respond_by:
             row.waiting_on, row.due_at = "utility", end_of_day(notice.respond_by)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Protocol
+from zlib import crc32
 
 from services.cases.contract.completion_errors import DateAhead
 from services.cases.contract.types.completion import (
@@ -13,6 +14,7 @@ from services.cases.contract.types.completion import (
     TakenAt,
     WorkTerms,
 )
+from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import ItemStatus
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import FieldError, InvalidRequest
@@ -52,17 +54,24 @@ class Delivery(Protocol):
     def checked_by(self) -> PersonRef | None: ...
 
 
+def own_conditions(conditions: Sequence[str], decision: int) -> dict[str, str]:
+    """Return conditions by item. The decision's number separates them from superseded ones."""
+    return {f"condition_{decision}_{at}": text for at, text in enumerate(conditions, 1)}
+
+
+def added_conditions(effects: Iterable[CaseEffect]) -> dict[str, str]:
+    """Return those of dispensations and revisions. A changed one must be documented anew."""
+    texts = (text for effect in effects for text in effect.conditions)
+    return {f"condition_0_{crc32(text.encode())}": text for text in texts}
+
+
 def list_items(
     parts: Iterable[DocumentationPart],
-    conditions: Sequence[str],
-    decision: int,
+    conditions: Mapping[str, str],
     deliveries: Mapping[str, Delivery],
 ) -> list[ChecklistItem]:
     """Build a case's checklist: documentation items, then decision conditions, each with its
     delivery state.
-
-    `decision` is the decision's number, which separates its conditions from those of superseded
-    decisions.
     """
     items = [
         ChecklistItem(
@@ -77,11 +86,11 @@ def list_items(
     ]
     items += [
         ChecklistItem(
-            item=f"condition_{decision}_{number}",
+            item=item,
             label={"nb": condition, "nn": condition, "en": condition},
             condition=True,
         )
-        for number, condition in enumerate(conditions, 1)
+        for item, condition in conditions.items()
     ]
     return [_with_delivery(item, deliveries.get(item.item)) for item in items]
 

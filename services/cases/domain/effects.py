@@ -39,12 +39,9 @@ class Effects(BaseModel):
         return [x for x in self.current if (x.effect, x.state) == ("amends", "applies")]
 
     @property
-    def to_review(self) -> CaseEffect | None:
-        """The case that was approved after a refusal that still holds the work, if any."""
-        for at, each in enumerate(self.current):
-            if each.holds_work and each.state == "refused":
-                return next((x for x in self.current[at:] if x.state == "applies"), None)
-        return None
+    def refusal(self) -> CaseEffect | None:
+        """The oldest refusal that holds the work, which only staff can release."""
+        return next((each for each in self.holds if each.state == "refused"), None)
 
 
 class SentDrawings(BaseModel):

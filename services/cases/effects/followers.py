@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.case import drawings
+from services.cases.case import drawings, letter_summary
 from services.cases.case.guarded import GuardedCase
 from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.parties import CaseLink
 from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.domain.withheld import Withheld
 from services.cases.effects import store
 
 
@@ -36,7 +37,11 @@ def effect_now(follower: GuardedCase) -> CaseEffect | None:
         own = drawings.submitted(follower)
         facts["drawings"] = [each.model_copy(update={"revised_by": link}) for each in own]
         facts["replaces"] = drawings.replaces(follower)
-    return CaseEffect(**facts, state="applies")
+    if row.decision:
+        facts |= row.decision.model_dump(include={"conditions", "undocumented"})
+    own_label = follower.type.fields[follower.type.case_field].label
+    facts["answers"] = [each for each in letter_summary.answers(follower) if each[0] != own_label]
+    return (row.withheld or Withheld()).mask(CaseEffect(**facts, state="applies"), "nb")
 
 
 def _takes_over(follower: GuardedCase) -> bool:

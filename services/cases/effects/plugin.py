@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Plugin
 from services.cases.case.sweeping import lock_as_system
@@ -12,7 +13,7 @@ from services.cases.effects import store
 from services.cases.effects.refresh import refresh
 from services.cases.model import Case
 from services.cases.store import cases
-from services.chassis.messages import Event
+from services.chassis.messages import Event, Question
 
 
 class CaseEffects(Plugin):
@@ -29,6 +30,10 @@ class CaseEffects(Plugin):
             refresh(case)
         if main := case.main_case:
             _refresh_other(case, main.row)
+
+    def questions(self, case: GuardedCase, action: str) -> list[Question]:
+        is_ending = action in ("approve_documentation", "close") and case.row.is_granted
+        return [Question("not_granted", is_ending and [x.key for x in case.row.effects.holds])]
 
 
 def _refresh_other(case: LockedCase, row: Case | None) -> None:

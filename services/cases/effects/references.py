@@ -44,5 +44,7 @@ def refer(followed: LockedCase, case: LockedCase) -> None:
     if row.lifecycle == "appeal" and followed.can_be_appealed:
         start_appeal_by_case(followed, case)
     else:
+        if row.lifecycle == "appeal" and followed.row.is_reversed:  # there is no decision to link
+            case.note("appeal_reversal", {"number": followed.row.number})
         link = CaseLink(case_id=row.id, number=row.number)
         followed.emit(CaseFollowed, following=link, following_title=row.type_title)

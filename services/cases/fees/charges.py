@@ -37,6 +37,7 @@ _CLERICAL = (
     "create",
     "register",
     "link_appeal",
+    "appeal_reversal",
     "refer",
     "correct_registration",
     "route",
@@ -150,7 +151,7 @@ def charge_case(work: Work, case: Case, ended_at: datetime) -> None:
 def credit_case(work: Work, case: Case, reason: str) -> bool:
     """Credit the fee of an undone acceptance. Return False if it had none, or it was waived."""
     cause = _case_cause(work.session, case.id)
-    line = work.session.scalar(select(FeeLine).filter_by(case_id=case.id, cause=cause))
+    line = _find_current(work.session, case.id, cause)
     return line is not None and credit(work, line, reason, cause="reopened")
 
 
@@ -177,8 +178,7 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
     Call this after the action is added to the order's log.
     """
     if action == "reopen":
-        undone = select(FeeLine).filter_by(case_id=case.id, cause=_cause(order, -1))
-        if line := work.session.scalar(undone):
+        if line := _find_current(work.session, case.id, _cause(order, -1)):
             credit(work, line, order.log[-1].reason)
         return
     if action not in {"complete", "report_fault", "wasted_trip"}:
@@ -204,9 +204,33 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
 
 def credit(work: Work, line: FeeLine, reason: str, *, cause: str = "credit") -> bool:
     """Add the credit that cancels a charge. Return False if it already has one."""
-    copied = {column.name: getattr(line, column.name) for column in FeeLine.__table__.columns}
     changed = {"cause": f"{cause}:{line.id}", "kind": "credit", "amount_ore": -line.amount_ore}
-    return _add(work, {**copied, **changed, "credits": line.id, "reason": reason})
+    return _add(work, {**_columns(line), **changed, "credits": line.id, "reason": reason})
+
+
+def charge_again(work: Work, line: FeeLine, reason: str, **changed: Any) -> bool:
+    """Credit a charge and add the right one. Return False if that has been done before."""
+    credit(work, line, reason)
+    return _add(work, {**_columns(line), **changed, "cause": f"again:{line.id}", "reason": reason})
+
+
+def follow_person(work: Work, case: Case, reason: str) -> None:
+    """Charge again if the name or address of the person who pays for the case has changed."""
+    line = _find_current(work.session, case.id, _case_cause(work.session, case.id))
+    payer = case.applicant.name, case.applicant.postal_address
+    if line and (line.firm_name, line.postal_address) != payer and due_for(work.session, case):
+        client = {"client": case.customer}
+        charge_again(work, line, reason, firm_name=payer[0], postal_address=payer[1], **client)
+
+
+def _find_current(session: Session, case_id: str, cause: str) -> FeeLine | None:
+    """Return the charge with this cause, or the one that has taken its place."""
+    line = session.scalar(select(FeeLine).filter_by(case_id=case_id, cause=cause))
+    return line and (_find_current(session, case_id, f"again:{line.id}") or line)
+
+
+def _columns(line: FeeLine) -> dict[str, Any]:
+    return {column.name: getattr(line, column.name) for column in FeeLine.__table__.columns}
 
 
 def _payer(session: Session, order: WorkOrder) -> FirmRef:

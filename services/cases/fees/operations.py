@@ -9,6 +9,7 @@ from typing import Literal
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.operations.fees import (
     AddPrice,
+    CorrectInvoiceLine,
     GetInvoiceBasis,
     GetPriceList,
     RemovePrice,
@@ -103,6 +104,19 @@ def waive_invoice_line(request: WaiveInvoiceLine, work: Work) -> InvoiceLine:
         number = line.order_number or line.case_number
         facts = {"number": number, "amount_ore": line.amount_ore, "reason": request.reason}
         work.record("fee_waived", chain=f"utility:{line.utility}", facts=facts)
+    return _line(store.get_credit(work.session, line.id), None)
+
+
+def correct_invoice_line(request: CorrectInvoiceLine, work: Work) -> InvoiceLine:
+    """Raises InvoiceLineNotFound, and InvalidRequest if the charge is corrected already."""
+    line = store.find_charge(work.session, work.actor.utility, request.line_id)
+    if line is None:
+        raise InvoiceLineNotFound
+    if not charges.charge_again(work, line, request.reason, amount_ore=request.amount_ore):
+        raise InvalidRequest(errors=[FieldError(field="amount_ore", code="line_corrected")])
+    facts = request.model_dump(include={"amount_ore", "reason"})
+    facts["number"] = line.order_number or line.case_number
+    work.record("fee_corrected", chain=f"utility:{line.utility}", facts=facts)
     return _line(store.get_credit(work.session, line.id), None)
 
 

@@ -9,8 +9,12 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Change, Plugin
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.decisions import DecisionEvent
+from services.cases.contract.events.life import RegistrationCorrected
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.fees import charges
+from services.chassis.messages import Event
+
+_NEW_PAYER = "Navn eller adresse er rettet"
 
 
 class Fees(Plugin):
@@ -25,7 +29,11 @@ class Fees(Plugin):
         elif row.stage != "not_accepted":
             charges.charge_case(case.work, row, change.at)
 
+    def on_event(self, case: LockedCase, event: Event) -> None:
+        if isinstance(event, RegistrationCorrected):
+            charges.follow_person(case.work, case.row, _NEW_PAYER)
+
     def event_fields(self, case: GuardedCase, event: type[CaseEvent]) -> dict[str, Any]:
         if issubclass(event, DecisionEvent):
-            return {"fee": charges.of_case(case.work.session, case.row)}
+            return {"fee": charges.due_for(case.work.session, case.row)}
         return {}

@@ -43,6 +43,7 @@ from services.cases.contract.types.parties import (
 )
 from services.cases.domain.effects import Effects, SentDrawings
 from services.cases.domain.roles import Roles
+from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED, EX_OFFICIO, IN_FORCE, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
@@ -291,6 +292,12 @@ class Case(Base):
         if self.status not in IN_FORCE:
             return False
         return self.decision.outcome in APPROVED if self.decision else self.stage != "not_accepted"
+
+    @property
+    def is_reversed(self) -> bool:
+        """Whether the utility has reversed its decision, and not yet made a new one."""
+        last = self.earlier_decisions[-1].reversal if self.earlier_decisions else None
+        return bool(last and last.ground) and self.status in BEING_HANDLED
 
     @property
     def is_completed(self) -> bool:

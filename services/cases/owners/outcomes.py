@@ -30,6 +30,7 @@ _AFTER_APPEAL: dict[str, OwnerNews] = {
     "rejected": "upheld",
     "overturned": "set_aside",
 }
+_AFTER_REVERSAL: dict[str, OwnerNews] = {"announced": "may_be_reversed", "reversed": "set_aside"}
 _AFTER_EFFECT: dict[str, OwnerNews] = {
     "replaced": "closed",
     "ended": "closed",
@@ -68,6 +69,8 @@ def news_in(event: Event, case: GuardedCase) -> OwnerNews | None:
     row, outcome = case.row, outcome_of(case.row)
     news: OwnerNews | None = None
     match event:
+        case LetterIssued(letter="decision") if row.decision and row.decision.corrected:
+            news = "corrected"
         case LetterIssued() if event.letter in OWNER_LETTERS and outcome != "handling":
             news = None if (event.letter, outcome) == ("acceptance", "completed") else outcome
         case CaseClosed() if row.is_ex_officio or (outcome == "accepted" and not case.work_terms):
@@ -80,8 +83,10 @@ def news_in(event: Event, case: GuardedCase) -> OwnerNews | None:
             news = "resumed" if row.is_ex_officio and row.decision else "reopened"
         case AppealHandled():
             news = _AFTER_APPEAL.get(event.step)
-        case ReversalHandled(step="reversed"):
-            news = "set_aside"
+        case ReversalHandled():
+            news = _AFTER_REVERSAL.get(event.step)
+        case CaseAffected() if "held" in event.news and row.effects.refusal:
+            news = "held"
         case CaseAffected():
             news = next((_AFTER_EFFECT[x] for x in event.news if x in _AFTER_EFFECT), None)
     return news

@@ -50,6 +50,7 @@ def page_of(case: VisibleCase, consent: Consent) -> OwnerPage:
         repair_by=terms.repair_by if terms else None,
         decision=_decision(case),
         outcome=outcome_of(row),
+        held_by=row.effects.holds if row.stage == "held" else [],
         work="" if terms else f"{kind_of_work(case.type, form)}\n{described}".strip(),
         answer=consent.own_answer and consent.own_answer.model_copy(update={"recipient": ""}),
         is_asked_again=bool(consent.own_answers) and consent.own_answer is None,
@@ -85,6 +86,8 @@ def _decision(case: GuardedCase) -> OwnerDecision | None:
         appeal_until=decision.appeal_until,
         appeal_weeks=case.type.definition.appeal_weeks,
         appeal_body=case.appeal_body,
+        corrected=decision.corrected,
+        comment_by=decision.reversal.respond_by if decision.reversal else None,
     )
 
 

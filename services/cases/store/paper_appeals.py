@@ -21,7 +21,7 @@ def unlinked(utility: Value) -> Select[Case]:
         visible_to("staff", utility, ""),
         PAPER_APPEAL,
         answer(REFERENCE).is_not(None),
-        ~_has_step("link_appeal", "settle_unlinked_appeal"),
+        ~_has_step("link_appeal", "settle_unlinked_appeal", "appeal_reversal"),
         (Case.waiting_on != "nobody") | _has_step("overturn_decision"),
     )
 

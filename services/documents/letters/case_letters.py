@@ -223,6 +223,7 @@ def _completion(
         client=event.client,
         summary=event.summary,
         answers=event.answers,
+        effects=event.effects,
         deviations=event.deviations,
         remark=event.remark,
         replaces=True,

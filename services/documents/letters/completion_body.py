@@ -36,6 +36,12 @@ def completion(content: CompletionContent, texts: BoundTexts) -> list[Block]:
     built = _as_built(content, texts)
     title = texts("completion.applied_heading" if built else "completion.work_heading")
     body += [*built, *answer_section(title, content.answers, texts)]
+    for each in content.effects:
+        if each.case and each.type_title and (each.state == "applies" or each.effect == "holds"):
+            name = f"{each.type_title[language]}, {each.case.number}"
+            key = "completion.changed_by" if each.state == "applies" else "completion.not_granted"
+            said = texts(key, name=name)
+            body += answer_section(said, each.answers, texts) or [paragraph(said)]
     if summary.items:
         rows = [
             (

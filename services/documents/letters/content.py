@@ -11,6 +11,7 @@ from services.cases.contract.events.completion import CompletionSummary, DutyDue
 from services.cases.contract.types.approvals import Approval
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.decisions import PermitSummary
+from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import Outcome, Severity, Texts
 from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import ClientView, FirmRef, ZoneView
@@ -219,6 +220,7 @@ class CompletionContent(LetterContent):
 
     summary: CompletionSummary
     answers: list[tuple[Texts, Texts]] = []
+    effects: list[CaseEffect] = []
     deviations: list[SurveyDeviation] = []
     remark: str = ""
 

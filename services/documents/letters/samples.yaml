@@ -38,6 +38,8 @@ decision:
     permit:
       answers: &answers
         - [{nb: Ledninger, nn: Leidningar, en: Pipes}, {nb: "Vann, 32 mm, PE", nn: "Vatn, 32 mm, PE", en: "Water, 32 mm, PE"}]
+      drawings: [[{nb: Situasjonsplan, nn: Situasjonsplan, en: Site plan}, {nb: plan-B.pdf, nn: plan-B.pdf, en: plan-B.pdf}]]
+      held_by: [VA-2026-000124]
       documentation: [{nb: Innmåling, nn: Innmåling, en: Survey}]
       optional_documentation: [{nb: Trykkprøving, nn: Trykkprøving, en: Pressure test}]
       start_by: 2029-03-12T23:00:00Z
@@ -51,7 +53,7 @@ decision:
   - {outcome: approved, permit: {<<: *permit, approval: {meaning: registration}}}
   - {outcome: approved, permit: {<<: *permit, approval: {meaning: permit_for_period, valid_until: 2026-09-30}}}
   - {outcome: approved, permit: &done {<<: *permit, conditions_to_document: 1, approval: {meaning: work_done, has_work: true}}}
-  - {outcome: dismissed}
+  - {outcome: dismissed, earlier_decided_at: *earlier}
   - {outcome: approved, corrected: *written, decided_at: *earlier, appeal_anew: false}
 appeal:
   - {body: null, letter: *written, view: *written, decided_at: *earlier}
@@ -69,6 +71,10 @@ repair_order:
   - {due_on: 2026-04-30, legal_basis: *written}
 completion:
   - answers: *answers
+    effects:
+      - &revised {effect: amends, state: applies, at: *earlier, case: {case_id: sample, number: VA-2026-000124},
+          type_title: {nb: Reviderte planer, nn: Reviderte planar, en: Revised plans}, answers: *answers}
+      - {<<: *revised, effect: holds, state: refused, answers: [], type_title: {nb: Dispensasjon, nn: Dispensasjon, en: Exemption}}
     remark: ""
     summary: &summary
       completed_on: 2026-03-11

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import Row, func, select, update
+from sqlalchemy import ColumnElement, Row, func, select, update
 from sqlalchemy.orm import Session
 
 from services.documents.contract.errors import DocumentNotFound
@@ -46,9 +46,9 @@ def lock_letters(
     return found
 
 
-def drop_waiting(session: Session, case_id: str) -> None:
-    """Mark the case's waiting letters as not needed."""
-    waiting = update(Document).filter_by(case_id=case_id, posting="waiting")
+def drop_waiting(session: Session, case_id: str, *which: ColumnElement[bool]) -> None:
+    """Mark the case's waiting letters, or some of them, as not needed."""
+    waiting = update(Document).filter_by(case_id=case_id, posting="waiting").where(*which)
     session.execute(waiting.values(posting="not_needed"))
 
 

@@ -6,8 +6,13 @@ from typing import Any
 
 from services.cases.contract.events.appeals import AppealHandled
 from services.cases.contract.events.case_event import CaseEvent
-from services.cases.contract.events.decisions import DecisionRecorded, ReversalHandled
+from services.cases.contract.events.decisions import (
+    DecisionCorrected,
+    DecisionRecorded,
+    ReversalHandled,
+)
 from services.cases.contract.events.effects import CaseAffected
+from services.cases.contract.events.endings import CaseReopened
 from services.chassis.i18n import Language, show_date
 from services.notify.delivery import capacities
 from services.notify.delivery.messages import case_values
@@ -76,6 +81,21 @@ EFFECT_NOTIFICATIONS: tuple[Notification[Any], ...] = (
         other_firms,
         _reversal,
         when=lambda event: event.step == "overturned" and event.status != "closed",
+    ),
+    Notification(
+        DecisionCorrected,
+        "decision_corrected",
+        other_firms,
+        lambda event, _language: {"reason": event.reason, "appeal": ""},
+    ),
+    Notification(
+        CaseReopened,
+        "case_reopened",
+        other_firms,
+        lambda event, language: case_values.reopened(
+            event.model_copy(update={"fee_credited": False}), language
+        ),
+        when=lambda event: event.acceptance_undone,
     ),
     Notification(
         DecisionRecorded,

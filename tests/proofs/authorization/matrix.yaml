@@ -851,6 +851,8 @@
     POST /api/v1/operator/prices: {body: {}}
     POST /fakturagrunnlag/{line_id}/frafall: {form: {}, with: {line_id: event_id}}
     POST /api/v1/operator/invoice-basis/{line_id}/waive: {body: {}, with: {line_id: event_id}}
+    POST /fakturagrunnlag/{line_id}/rett: {form: {}, with: {line_id: event_id}}
+    POST /api/v1/operator/invoice-basis/{line_id}/correct: {body: {}, with: {line_id: event_id}}
 
 - rule: Administrators remove planned prices; an unknown one is not found
   of: operator

@@ -296,6 +296,7 @@ class Office:
             "repaired_water_off": {"water_off_after": "A-222222"},
             "decision_proposed": {"proposed_by": {"person_id": "other", "name": "Annen"}},
             "notice_accepted_after_work": {"completed_on": None, "permit": AFTER_THE_WORK},
+            "case_affected": {"news": ["held"], "zone_code": "nord"},
             "case_attached": {"former": NO_FIRM.model_dump()},
         }.get(rule.message, {})
         base, chance = self._facts(rule.event, **own), seeded.generator()

@@ -271,8 +271,15 @@ def case_held(life):
         yield orders.AcceptOrder(order_id=order_id)
 
 
+def not_granted(life):
+    life.approve()
+    for _ in range(2):
+        life.project.send("DISP")
+        yield CloseCase(**life.on)
+
+
 QUESTIONS = [
-    *(orders_cancelled, approval_is_lost, case_held),
+    *(not_granted, orders_cancelled, approval_is_lost, case_held),
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),
     *(objections, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),

@@ -6,6 +6,8 @@ import re
 
 import pytest
 
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm, SubmitCase
 from services.cases.contract.operations.endings import ReportStart
@@ -14,6 +16,7 @@ from services.cases.contract.operations.orders import RejectOrder
 from services.cases.contract.operations.parties import AnswerInvitation, InviteParty
 from services.cases.contract.operations.reading import GetCase
 from services.documents.contract.operations import ListDocuments
+from services.documents.contract.operations.journal import ListPublicJournal
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.lives.answering import answer, enabled, finish, submit
 from tests.storage.lives.life import DAYS
@@ -23,14 +26,14 @@ from tests.storage.lives.town import ORGNRS
 CONTRACTOR = "post@b.example"
 
 
-def revise(life, filename="plan-C.pdf"):
+def revise(life, filename="plan-C.pdf", **more):
     """Submit revised plans for the town's case, as a client of an earlier release does."""
     draft = life.call("a", CreateCase(type="REV"))
     file = life.town.upload(filename, "SITUASJONSPLAN", draft.case_id)
     values = {"followed_case": life.town.number, "revised_plans": [file], "changes": "Til 225 mm"}
     on = {"case_id": draft.case_id}
     life.call("a", SaveForm(**on, version=draft.version, values=COMPLETE["REV"] | values))
-    return life.others.call(SubmitCase(**on), "a"), file
+    return life.others.call(SubmitCase(**on, **more), "a"), file
 
 
 def page(life, who="a", case_id=None):
@@ -278,15 +281,17 @@ def test_water_is_turned_on_during_a_hold(life):
     assert "order_work" not in enabled(life, life.case)
 
 
-def test_a_later_approval_puts_a_refused_hold_in_the_queue(life):
-    life.others.decide(life.case)
-    life.others.decide(submit(life, "DISP"), "refused")
-    assert life.others.reload(life.case).waiting_on == "nobody"
-
+def test_a_refused_dispensation_is_in_the_queue_until_staff_release_the_work(life):
+    life.ask_owner("a")
+    life.answer_as_owner(True)
+    life.others.decide(life.town.submit("DISP", followed_case=life.town.number), "refused")
+    life.others.decide(life.others.reload(life.case))
     life.others.decide(revise(life)[0])
 
     case = life.others.reload(life.case)
     assert (case.stage, case.waiting_on) == ("held", "utility")
+    assert "må vente" in " ".join(life.town.mail_to("eier@liv.example"))
+    assert "ikke innvilget" in life.town.shown(f"/eier/{life.links()[-1]}", "public")
     life.town.post(f"/saker/{case.case_id}/opphev-stans", {"reason": "Løst"}, who="approver")
     case = life.others.reload(life.case)
     assert (case.stage, case.waiting_on) == (None, "nobody")
@@ -302,3 +307,39 @@ def test_a_shielded_revision_is_hidden_in_the_main_case_too(life):
 
     assert "hemmelig" not in page(life, "b")
     assert life.town.get("b", f"/api/v1/documents/{file}/content").status_code == 404
+
+
+def test_the_public_journal_hides_a_shielded_address_in_a_dispensation_too(life):
+    life.shield(life.last("owner_name").entry, "public")
+    sent = life.town.submit("DISP", followed_case=life.town.number)
+    listed = life.call(None, ListPublicJournal(utility="fjordby", q=sent.number)).items
+    assert {"Storgata" in each.model_dump_json() for each in listed} == {False}
+
+
+def test_a_revisions_changes_and_conditions_follow_the_work_to_its_end(life):
+    life.others.decide(life.case)
+    life.join("b")
+    on = {"case_id": revise(life)[0].case_id}
+    terms = {"outcome": "approved_with_conditions", "conditions": ["Trykkprøve leveres"]}
+    life.call("staff", AssignCase(**on))
+    life.call("staff", ProposeDecision(**on, **terms, text="Vurdert", sure=True))
+    life.others.call(DecideCase(**on), "approver")
+    assert "Til 225 mm" in page(life, "b")
+    case = life.others.reload(life.case)
+    assert "Trykkprøve leveres" in [each.label["nb"] for each in case.checklist.owed]
+
+    finish(life, case)
+
+    letter = life.town.letter(case.case_id, "completion")
+    assert ("Til 225 mm" in letter, "Trykkprøve leveres" in letter) == (True, True)
+
+
+def test_a_revision_names_a_drawing_by_either_id_but_no_other(life):
+    life.others.decide(life.case)
+    first, file = revise(life)
+    life.others.decide(first)
+    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+        revise(life, replaces_drawings=["annet"])
+    second, newer = revise(life, replaces_drawings=[file])
+    life.others.decide(second)
+    assert drawings_shown(life, "a") == [newer]

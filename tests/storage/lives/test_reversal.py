@@ -12,6 +12,7 @@ from services.cases.contract.operations.reversals import (
     DropReversal,
     ReverseDecision,
 )
+from services.cases.contract.operations.staff_cases import ListUnlinkedAppeals
 from services.chassis import clock
 from services.notify.contract.operations.public_notices import GetOrderNotice
 from tests.storage.lives.life import DAYS
@@ -58,7 +59,21 @@ def test_a_person_gets_letters_and_an_unposted_decision_needs_no_notice(life):
 
     life.others.call(reversal, "approver")
 
-    assert "bokstav b" in life.town.read(life.others.unposted()[-1])
+    waiting = life.others.unposted()
+    assert "bokstav b" in life.town.read(waiting[-1])
+    assert "decision" not in [each.letter for each in waiting]
+
+
+def test_a_reversal_can_be_appealed_as_a_case_of_its_own(life):
+    life.others.decide(life.case)
+    by_reversal(life, life.case)
+    assert "Klag på omgjøringen" in life.town.shown(f"/saker/{life.town.case_id}", "a")
+
+    appeal = life.town.submit("KLAGE", followed_case=life.town.number)
+    on_paper = life.others.register("KLAGE", ago=0, followed_case=life.town.number)
+
+    assert (appeal.status, on_paper.status) == ("received", "received")
+    assert life.call("staff", ListUnlinkedAppeals()).items == []
 
 
 def by_appeal(life, case):

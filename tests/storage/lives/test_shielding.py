@@ -81,6 +81,7 @@ def test_a_later_decision_reaches_the_firm_without_the_shielded_client(life):
     assert shown(life, "a", f"/documents/{life.last('decision').entry}/content") == {
         "decision",
         "condition",
+        "file name",
     }
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from gateway.features.cases.progress import HANDLED
 from gateway.platform.texts import texts
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
@@ -12,7 +13,6 @@ from services.chassis.i18n import Language
 from services.documents.contract.types import DocumentView
 
 NEW_DRAWING = "drawing"
-_HANDLED = ("received", "in_progress", "information_requested", "supplemented", "awaiting_approval")
 Option = tuple[str, str, str]
 """A choice's value, label and file name."""
 
@@ -29,7 +29,7 @@ class Sending:
 def choices(
     case: CaseView, type: CaseTypeView, documents: Sequence[DocumentView], language: Language
 ) -> Sending:
-    text, is_decided = texts().bound(language), case.status not in _HANDLED
+    text, is_decided = texts().bound(language), case.status not in HANDLED
     files = {each.document_id: each for each in documents if not each.replaced_by}
     labels = {
         name: field.label[language]

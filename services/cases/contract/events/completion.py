@@ -8,6 +8,7 @@ from typing import ClassVar, Literal
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.decisions import PermitSummary
+from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import ClientView, PersonRef
 from services.chassis.messages import Message
@@ -140,12 +141,14 @@ class CompletionLetterOrdered(CaseEvent):
     """A case that closed with its work completed is due a letter for the customer."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset(
-        {"client", "summary", "answers", "deviations", "remark"}
+        {"client", "summary", "answers", "effects", "deviations", "remark"}
     )
     client: ClientView | None
     summary: CompletionSummary
     answers: list[tuple[Texts, Texts]] = []
     """The label and value of each technical answer."""
+    effects: list[CaseEffect] = []
+    """The case's dispensations and revisions."""
     deviations: list[SurveyDeviation] = []
     remark: str = ""
     """What the firm reported as built otherwise than approved."""

@@ -149,7 +149,7 @@ class SubmitCase(FirmMove):
     action = "submit"
     version: int | None = None
     replaces_drawings: DrawingIds | None = None
-    """For a revision, the `first_version` of each of the revised case's drawings that it replaces.
+    """For a revision, the `document_id` of each of the revised case's drawings that it replaces.
 
     If neither this nor `CreateCase` gives them, it replaces the drawings of the kinds that it has.
     """

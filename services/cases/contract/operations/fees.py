@@ -70,3 +70,17 @@ class WaiveInvoiceLine(Command[InvoiceLine]):
 
     line_id: str = Field(max_length=64)
     reason: Annotated[str, Field(min_length=3, max_length=300), OneLine]
+
+
+class CorrectInvoiceLine(Command[InvoiceLine]):
+    """Credit a charge unless it is waived, charge another amount, and return the credit.
+
+    A charge is corrected once; correct the new line to change it again.
+    """
+
+    access = staff("administrator")
+
+    line_id: str = Field(max_length=64)
+    amount_ore: int = Field(ge=1, le=MAX_AMOUNT_ORE)
+    """Excluding VAT."""
+    reason: Annotated[str, Field(min_length=3, max_length=300), OneLine]

@@ -43,6 +43,11 @@ class CaseEffect(Message):
     """Whether staff have let the work go on in spite of it."""
     letter_id: str | None = None
     """The decision letter of a dispensation or revision, which every firm on the case can open."""
+    answers: list[tuple[Texts, Texts]] = []
+    """What an approved dispensation or revision covers, as its letter states it."""
+    conditions: list[str] = []
+    """Its conditions that must be documented, in this case's checklist."""
+    undocumented: list[str] = []
     drawings: list[Drawing] = []
     """The drawings of an approved revision."""
     replaces: list[str] | None = None

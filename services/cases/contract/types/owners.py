@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Literal
 
+from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import Outcome, RepairStage, Status, Texts
 from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import CaseLink, PersonRef, ZoneView
@@ -38,7 +39,16 @@ OwnerOutcome = Literal[
 `repaired` is an advance notice that was followed before any order was issued.
 """
 AppealResult = Literal["", "upheld", "rejected"]
-OwnerNews = Literal[OwnerOutcome, "reopened", "upheld", "set_aside", "resumed"]
+OwnerNews = Literal[
+    OwnerOutcome,
+    "reopened",
+    "upheld",
+    "set_aside",
+    "resumed",
+    "corrected",
+    "held",
+    "may_be_reversed",
+]
 
 
 class OwnerAnswerView(Message):
@@ -149,6 +159,10 @@ class OwnerDecision(Message):
     """The applicant's deadline. The owner's runs from when they learn of the decision."""
     appeal_weeks: int | None = None
     appeal_body: Texts | None
+    corrected: str = ""
+    """What the latest correction changed."""
+    comment_by: date | None = None
+    """The last day for comments, if the utility has given notice that it may reverse it."""
 
 
 class OwnerPage(Message):
@@ -171,6 +185,8 @@ class OwnerPage(Message):
     repair_by: date | None = None
     decision: OwnerDecision | None
     outcome: OwnerOutcome = "handling"
+    held_by: list[CaseEffect] = []
+    """The cases that the work must wait for."""
     work: str = ""
     """The application's kind of work, and its description."""
     answer: OwnerAnswerView | None = None

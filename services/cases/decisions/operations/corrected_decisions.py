@@ -14,6 +14,7 @@ from services.cases.contract.types.decisions import DecisionView
 from services.cases.contract.types.parties import PersonRef
 from services.cases.decisions.rules import ensure_is_correction
 from services.cases.domain.deadlines import appeal_until
+from services.cases.store import completion
 from services.chassis.db.work import Work
 
 
@@ -47,7 +48,9 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
     ensure_is_correction(before, after)
     anew = {"appeal_anew": True} if request.appeal_anew else {}
     case.apply("correct_decision", facts={"reason": request.reason, **anew})
+    conditions = case.after_approval.own_conditions
     case.row.decision = after
+    _check_again(case, conditions, request)
     if request.appeal_anew and not case.row.awaits_notice:
         case.start_appeal_period()
     case.emit(
@@ -74,6 +77,19 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
         client=case.client,
     )
     return case.view()
+
+
+def _check_again(case: LockedCase, before: dict[str, str], request: CorrectDecision) -> None:
+    """Take back the review of each changed condition. A new meaning needs new documentation."""
+    deliveries = completion.list_deliveries(case.work.session, case.row.id)
+    for item, text in case.after_approval.own_conditions.items():
+        if text == before[item] or (delivery := deliveries.get(item)) is None:
+            continue
+        if request.appeal_anew:
+            delivery.status, delivery.reason = "returned", request.reason
+        elif delivery.status == "approved":
+            delivery.status = "delivered" if delivery.delivered_at else "missing"
+    case.update_waiting_on()
 
 
 def preview_correction(request: PreviewCorrection, work: Work) -> DecisionCorrected:

@@ -76,7 +76,7 @@ def _ensure_reference_holds(case: LockedCase) -> None:
     code = next((x.code for x in find_reference_problems(case, row.form)), "")
     if row.lifecycle == "appeal" and (decided := lock_followed_case(case)):
         decided_at = decided.row.decided_at
-        if not decided.can_be_appealed:
+        if not (decided.can_be_appealed or decided.row.is_reversed):
             code = "already_appealed" if decided.row.status == "appealed" else "case_not_decided"
         elif decided_at and local_day(row.begun_at) < local_day(decided_at):
             code = "decided_after_appeal"

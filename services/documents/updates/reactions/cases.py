@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
+from services.cases.contract.events.decisions import ReversalHandled
 from services.cases.contract.events.drafts import FilesRemoved
 from services.cases.contract.events.effects import CaseAffected
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase
@@ -19,6 +20,7 @@ from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.case_letters import letter_of, receipt_of
 from services.documents.letters.records import application_of
+from services.documents.model import Document
 from services.documents.store import cases, documents, posting
 from services.documents.store.cases import LockedCase
 
@@ -37,6 +39,14 @@ def on_case_transferred(event: FirmChangedOnCase, work: Work) -> None:
 def on_case_affected(event: CaseAffected, work: Work) -> None:
     follow_case(event, work)
     documents.share(work.session, event)
+
+
+def on_reversal_handled(event: ReversalHandled, work: Work) -> None:
+    """Follow the case. A decision that is reversed before it is posted is not to be posted."""
+    follow_case(event, work)
+    if event.step == "reversed" and event.record:
+        is_reversed = (Document.letter == "decision") & (Document.created_at <= event.record.at)
+        posting.drop_waiting(work.session, event.case_id, is_reversed)
 
 
 def on_case_withdrawn(event: CaseWithdrawn, work: Work) -> None:

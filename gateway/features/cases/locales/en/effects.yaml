@@ -16,6 +16,7 @@ timeline:
   release_hold: We released the hold
   end_permit: We ended the permit
   restore_permit: The ending of the permit is undone
+  appeal_reversal: The appeal is against a reversal. If it succeeds, the new decision must follow that.
   close_ended: The case is closed
   reopen_ended: The case is reopened
   effect_held: The work must wait for another case
@@ -35,6 +36,7 @@ reason:
 field:
   orders_cancelled: The firm has ordered work that is not done. It will be cancelled.
   approval_is_lost: The applicant loses the approval until a new decision is made. Use this ground only if that does no harm, for example if the applicant asked for it.
+  not_granted: The case has an exemption or revised plans that are not granted.
   case_held: The work in the case must wait for an exemption or revised plans.
   already_notified: The decision has already been sent to the applicant. Choose another ground.
   notice_missing: The applicant must be notified first. Use "Give notice of reversal", or choose why no notice is needed.
@@ -64,9 +66,11 @@ effects:
     replaces: replaces this permit.
     ends: ends this permit.
   is_released: The work need not wait for it.
+  what_is_approved: What is approved
+  acceptance_undone: Our answer to the notice no longer applies. Wait with the work until you get a new one.
   read_decision: Read the decision
   ended_by_staff: "Ended on {day}:"
-  after_refusal: Send revised plans, or write to us if you will follow the rule. We notify you when we have released the hold.
+  after_refusal: The work waits until we have seen that the plans follow the rule. Send changed drawings if that is needed and not done, or write to us.
   after_refusal_staff: After an exemption is refused, the work waits until an approver chooses "Release the hold", even if later plans are approved.
   held_if_approved: Even if this case is approved, the work must wait for the case above.
   see_main: See the main case {number} for the current drawings, and whether the work may start
@@ -125,4 +129,5 @@ reversal:
   announced: We are considering reversing the decision. It applies until further notice. The applicant may comment in a message up to and including {day}.
   announced_staff: The applicant has notice of reversal, and may comment up to and including {day}.
   reversed: The decision was reversed on {day}.
+  appeal: Appeal against the reversal
   to_settle: An approver must reverse the decision or withdraw the notice.

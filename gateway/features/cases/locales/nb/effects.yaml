@@ -16,6 +16,7 @@ timeline:
   release_hold: Stansen ble opphevet av oss
   end_permit: Tillatelsen ble avsluttet av oss
   restore_permit: Avslutningen av tillatelsen er angret
+  appeal_reversal: Klagen gjelder en omgjøring. Fører den fram, må det nye vedtaket følge det.
   close_ended: Saken er avsluttet
   reopen_ended: Saken er åpnet igjen
   effect_held: Arbeidet må vente på en annen sak
@@ -35,6 +36,7 @@ reason:
 field:
   orders_cancelled: Foretaket har bestilt arbeid som ikke er utført. Det blir avlyst.
   approval_is_lost: Søkeren mister godkjenningen til det er gjort et nytt vedtak. Bruk denne grunnen bare når det ikke er til skade, for eksempel når søkeren selv har bedt om det.
+  not_granted: Saken har en dispensasjon eller reviderte planer som ikke er innvilget.
   case_held: Arbeidet i saken må vente på en dispensasjon eller reviderte planer.
   already_notified: Vedtaket er alt sendt til søkeren. Velg en annen grunn.
   notice_missing: Søkeren må varsles først. Bruk «Varsle om omgjøring», eller velg hvorfor varsel ikke trengs.
@@ -64,9 +66,11 @@ effects:
     replaces: erstatter denne tillatelsen.
     ends: avslutter denne tillatelsen.
   is_released: Arbeidet trenger ikke vente på den.
+  what_is_approved: Dette er godkjent
+  acceptance_undone: Svaret vårt på meldingen gjelder ikke lenger. Vent med arbeidet til dere får et nytt.
   read_decision: Les vedtaket
   ended_by_staff: "Avsluttet {day}:"
-  after_refusal: Send reviderte planer, eller skriv til oss hvis dere vil følge kravet. Dere får beskjed når vi har opphevet stansen.
+  after_refusal: Arbeidet venter til vi har sett at planene følger kravet. Send endrede tegninger hvis det trengs og ikke er gjort, eller skriv til oss.
   after_refusal_staff: Etter et avslag på dispensasjon står arbeidet til en godkjenner velger «Opphev stansen», også om senere planer er godkjent.
   held_if_approved: Selv om denne saken godkjennes, må arbeidet vente på saken over.
   see_main: Se i hovedsaken {number} hvilke tegninger som gjelder, og om arbeidet kan starte
@@ -125,4 +129,5 @@ reversal:
   announced: Vi vurderer å omgjøre vedtaket. Det gjelder inntil videre. Søkeren kan uttale seg i en melding til og med {day}.
   announced_staff: Søkeren er varslet om omgjøring, og kan uttale seg til og med {day}.
   reversed: Vedtaket ble omgjort {day}.
+  appeal: Klag på omgjøringen
   to_settle: En godkjenner må omgjøre vedtaket eller trekke varselet.

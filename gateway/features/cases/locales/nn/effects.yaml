@@ -16,6 +16,7 @@ timeline:
   release_hold: Stansen vart oppheva av oss
   end_permit: Løyvet vart avslutta av oss
   restore_permit: Avsluttinga av løyvet er angra
+  appeal_reversal: Klaga gjeld ei omgjering. Fører ho fram, må det nye vedtaket følgje det.
   close_ended: Saka er avslutta
   reopen_ended: Saka er opna igjen
   effect_held: Arbeidet må vente på ei anna sak
@@ -35,6 +36,7 @@ reason:
 field:
   orders_cancelled: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst.
   approval_is_lost: Søkjaren mistar godkjenninga til det er gjort eit nytt vedtak. Bruk denne grunnen berre når det ikkje er til skade, til dømes når søkjaren sjølv har bede om det.
+  not_granted: Saka har ein dispensasjon eller reviderte planar som ikkje er innvilga.
   case_held: Arbeidet i saka må vente på ein dispensasjon eller reviderte planar.
   already_notified: Vedtaket er alt sendt til søkjaren. Vel ein annan grunn.
   notice_missing: Søkjaren må varslast først. Bruk «Varsle om omgjering», eller vel kvifor varsel ikkje trengst.
@@ -64,9 +66,11 @@ effects:
     replaces: erstattar dette løyvet.
     ends: avsluttar dette løyvet.
   is_released: Arbeidet treng ikkje vente på ho.
+  what_is_approved: Dette er godkjent
+  acceptance_undone: Svaret vårt på meldinga gjeld ikkje lenger. Vent med arbeidet til de får eit nytt.
   read_decision: Les vedtaket
   ended_by_staff: "Avslutta {day}:"
-  after_refusal: Send reviderte planar, eller skriv til oss om de vil følgje kravet. De får beskjed når vi har oppheva stansen.
+  after_refusal: Arbeidet ventar til vi har sett at planane følgjer kravet. Send endra teikningar om det trengst og ikkje er gjort, eller skriv til oss.
   after_refusal_staff: Etter eit avslag på dispensasjon står arbeidet til ein godkjennar vel «Opphev stansen», også om seinare planar er godkjende.
   held_if_approved: Sjølv om denne saka blir godkjend, må arbeidet vente på saka over.
   see_main: Sjå i hovudsaka {number} kva teikningar som gjeld, og om arbeidet kan starte
@@ -125,4 +129,5 @@ reversal:
   announced: Vi vurderer å gjere om vedtaket. Det gjeld inntil vidare. Søkjaren kan uttale seg i ei melding til og med {day}.
   announced_staff: Søkjaren er varsla om omgjering, og kan uttale seg til og med {day}.
   reversed: Vedtaket vart gjort om {day}.
+  appeal: Klag på omgjeringa
   to_settle: Ein godkjennar må gjere om vedtaket eller trekkje varselet.

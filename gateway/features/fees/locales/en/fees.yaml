@@ -42,6 +42,9 @@ fees:
   withdrawn: Withdrawn during handling
   credit: Credit
   credited: Credited
+  correct: Correct the amount
+  correct_confirm: Charge again
+  right_amount: Right amount without VAT
   waive: Waive
   waive_confirm: Credit the fee
   reason: Reason
@@ -54,12 +57,14 @@ refusal:
 field:
   price_item_unknown: Choose a case type, an order or a wasted trip from the list.
   price_backdated: Choose today or later. A price cannot be backdated.
+  line_corrected: The line is already corrected. Correct the new line instead.
   price_amount: Enter an amount from 0 to 10 million with at most two decimals, for example 1250.50.
   invoice_period_backwards: The end date cannot be before the start date.
 trail:
   did:
     price_added: Price added
     price_removed: Planned price removed
+    fee_corrected: Fee corrected
     fee_waived: Fee waived
 audit:
   fact:

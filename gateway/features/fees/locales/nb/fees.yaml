@@ -42,6 +42,9 @@ fees:
   withdrawn: Trukket under behandling
   credit: Kreditering
   credited: Kreditert
+  correct: Rett beløpet
+  correct_confirm: Fakturer på nytt
+  right_amount: Riktig beløp uten mva.
   waive: Frafall
   waive_confirm: Krediter gebyret
   reason: Begrunnelse
@@ -54,12 +57,14 @@ refusal:
 field:
   price_item_unknown: Velg en sakstype, en bestilling eller bomtur fra listen.
   price_backdated: Velg i dag eller senere. En pris kan ikke gjelde bakover i tid.
+  line_corrected: Linjen er alt rettet. Rett den nye linjen i stedet.
   price_amount: Skriv et beløp fra 0 til 10 millioner med høyst to desimaler, for eksempel 1250,50.
   invoice_period_backwards: Sluttdatoen kan ikke være før startdatoen.
 trail:
   did:
     price_added: Pris lagt inn
     price_removed: Planlagt pris fjernet
+    fee_corrected: Gebyr rettet
     fee_waived: Gebyr frafalt
 audit:
   fact:

@@ -42,6 +42,9 @@ fees:
   withdrawn: Trekt under behandling
   credit: Kreditering
   credited: Kreditert
+  correct: Rett beløpet
+  correct_confirm: Fakturer på nytt
+  right_amount: Rett beløp utan mva.
   waive: Fråfall
   waive_confirm: Krediter gebyret
   reason: Grunngjeving
@@ -54,12 +57,14 @@ refusal:
 field:
   price_item_unknown: Vel ein sakstype, ei bestilling eller bomtur frå lista.
   price_backdated: Vel i dag eller seinare. Ein pris kan ikkje gjelde bakover i tid.
+  line_corrected: Linja er alt retta. Rett den nye linja i staden.
   price_amount: Skriv eit beløp frå 0 til 10 millionar med høgst to desimalar, til dømes 1250,50.
   invoice_period_backwards: Sluttdatoen kan ikkje vere før startdatoen.
 trail:
   did:
     price_added: Pris lagd inn
     price_removed: Planlagd pris fjerna
+    fee_corrected: Gebyr retta
     fee_waived: Gebyr fråfalle
 audit:
   fact:

@@ -89,6 +89,10 @@ owner:
   asked_again: The case has changed since you confirmed. Check the firm, the property and the work, and answer again.
   letters_shielded: Part of the case is shielded, so the link has no letters. Contact us to get them.
   same_or_other: Leave the fields empty to send to {contact}. If you choose another recipient, the earlier links end, and a confirmation from the former one does not count.
+  held: "The work must wait until we have decided another case: {name}, {number}."
+  held_refused: "The work must wait. {name}, {number}, was not granted on {day}. The firm or we can give you the decision. You may appeal to us in writing within three weeks of learning of it."
+  may_be_reversed: We are considering reversing the decision. You may send us your comments up to and including {day}.
+  corrected: "The decision is corrected: {what}"
   set_aside: The earlier decision no longer applies.
   no_order: The notice has fulfilled no order. If you have received one, contact us.
   firm_pays: We invoice the applicant, which is usually the firm.

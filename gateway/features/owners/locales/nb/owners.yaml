@@ -89,6 +89,10 @@ owner:
   asked_again: Saken er endret etter at du bekreftet. Sjekk foretaket, eiendommen og arbeidet, og svar på nytt.
   letters_shielded: Noe i saken er skjermet, så brevene vises ikke med lenke. Ta kontakt med oss for å få dem.
   same_or_other: La feltene stå tomme for å sende til {contact}. Velger du en annen mottaker, slutter de gamle lenkene å virke, og en bekreftelse fra den forrige teller ikke.
+  held: "Arbeidet må vente til vi har avgjort en annen sak: {name}, {number}."
+  held_refused: "Arbeidet må vente. {name}, {number}, ble ikke innvilget {day}. Foretaket eller vi kan gi deg vedtaket. Du kan klage skriftlig til oss innen tre uker fra du fikk vite om det."
+  may_be_reversed: Vi vurderer å omgjøre vedtaket. Du kan uttale deg til oss til og med {day}.
+  corrected: "Vedtaket er rettet: {what}"
   set_aside: Det tidligere vedtaket gjelder ikke lenger.
   no_order: Meldingen har ikke oppfylt noe pålegg. Har du fått et pålegg, bør du ta kontakt med oss.
   firm_pays: Vi fakturerer søkeren, som vanligvis er foretaket.

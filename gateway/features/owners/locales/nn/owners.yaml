@@ -89,6 +89,10 @@ owner:
   asked_again: Saka er endra etter at du stadfesta. Sjekk føretaket, eigedomen og arbeidet, og svar på nytt.
   letters_shielded: Noko i saka er skjerma, så breva blir ikkje viste med lenkje. Ta kontakt med oss for å få dei.
   same_or_other: Lat felta stå tomme for å sende til {contact}. Vel du ein annan mottakar, sluttar dei gamle lenkjene å verke, og ei stadfesting frå den førre tel ikkje.
+  held: "Arbeidet må vente til vi har avgjort ei anna sak: {name}, {number}."
+  held_refused: "Arbeidet må vente. {name}, {number}, vart ikkje innvilga {day}. Føretaket eller vi kan gi deg vedtaket. Du kan klage skriftleg til oss innan tre veker frå du fekk vite om det."
+  may_be_reversed: Vi vurderer å gjere om vedtaket. Du kan uttale deg til oss til og med {day}.
+  corrected: "Vedtaket er retta: {what}"
   set_aside: Det tidlegare vedtaket gjeld ikkje lenger.
   no_order: Meldinga har ikkje oppfylt noko pålegg. Har du fått eit pålegg, bør du ta kontakt med oss.
   firm_pays: Vi fakturerer søkjaren, som vanlegvis er føretaket.

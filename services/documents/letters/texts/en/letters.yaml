@@ -173,6 +173,8 @@ completion:
   built_heading: What was built
   survey_differs: "The survey differs from the application. We have closed the case with these deviations:"
   remark: "{firm} states about the work:"
+  changed_by: "Also approved, and takes precedence over the form: {name}"
+  not_granted: "Not granted: {name}."
   applied_heading: What the application said
   deviation:
     column: "Deviation"

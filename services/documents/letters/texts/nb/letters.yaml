@@ -173,6 +173,8 @@ completion:
   built_heading: Slik ble det bygd
   survey_differs: "Innmålingen avviker fra søknaden. Vi har avsluttet saken med disse avvikene:"
   remark: "{firm} opplyser om arbeidet:"
+  changed_by: "Godkjent i tillegg, og går foran skjemaet: {name}"
+  not_granted: "Ikke innvilget: {name}."
   applied_heading: Dette sto i søknaden
   deviation:
     column: "Avvik"

@@ -173,6 +173,8 @@ completion:
   built_heading: Slik vart det bygd
   survey_differs: "Innmålinga avvik frå søknaden. Vi har avslutta saka med desse avvika:"
   remark: "{firm} opplyser om arbeidet:"
+  changed_by: "Godkjent i tillegg, og går føre skjemaet: {name}"
+  not_granted: "Ikkje innvilga: {name}."
   applied_heading: Dette stod i søknaden
   deviation:
     column: "Avvik"

@@ -64,6 +64,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         actions={},
         portal="contractor",
         is_checked_again=False,
+        is_set_aside=False,
         closed_unapproved=False,
         letters=[],
         closed_because="",

@@ -14,7 +14,7 @@ effect:
     ended: The permit has ended, and no longer allows use or work. The case lists any obligations that remain.
     restored: The permit applies again, with the same obligations and deadlines as before.
   waiting: "{kind}, {number}, is not decided."
-  refused: "{kind}, {number}, is not granted. Send revised plans, or write to us if you will follow the rule."
+  refused: "{kind}, {number}, is not granted."
   zone:
     held: The zone has orders in the case. Do not carry them out until the hold is released. Water that is shut off is turned on as usual.
     other: The zone has orders in the case. Check what applies before you go out.

@@ -16,6 +16,9 @@ owner_news:
   reopened: We are handling the case about your property again
   upheld: The decision remains in force after the appeal
   set_aside: The decision is set aside
+  corrected: The decision about your property is corrected
+  held: The work on your property must wait
+  may_be_reversed: We may reverse the decision about your property
   resumed: The repair order applies again
   repaired: The fault is repaired, and we will issue no order
 owner_next:

@@ -14,7 +14,7 @@ effect:
     ended: Tillatelsen er avsluttet, og gir ikke lenger rett til bruk eller arbeid. Plikter som fortsatt gjelder, står i saken.
     restored: Tillatelsen gjelder igjen, med de samme pliktene og fristene som før.
   waiting: "{kind}, {number}, er ikke avgjort."
-  refused: "{kind}, {number}, er ikke innvilget. Send reviderte planer, eller skriv til oss hvis dere vil følge kravet."
+  refused: "{kind}, {number}, er ikke innvilget."
   zone:
     held: Sonen har bestillinger i saken. Ikke utfør dem før stansen er opphevet. Stengt vann settes på som vanlig.
     other: Sonen har bestillinger i saken. Se hva som gjelder før dere rykker ut.

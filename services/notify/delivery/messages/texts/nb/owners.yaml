@@ -16,6 +16,9 @@ owner_news:
   reopened: Vi behandler saken om eiendommen din på nytt
   upheld: Vedtaket står ved lag etter klagen
   set_aside: Vedtaket er opphevet
+  corrected: Vedtaket om eiendommen din er rettet
+  held: Arbeidet på eiendommen din må vente
+  may_be_reversed: Vi vurderer å omgjøre vedtaket om eiendommen din
   resumed: Pålegget gjelder igjen
   repaired: Feilen er utbedret, og vi gir ikke pålegg
 owner_next:

@@ -14,7 +14,7 @@ effect:
     ended: Løyvet er avslutta, og gir ikkje lenger rett til bruk eller arbeid. Plikter som framleis gjeld, står i saka.
     restored: Løyvet gjeld igjen, med dei same pliktene og fristane som før.
   waiting: "{kind}, {number}, er ikkje avgjord."
-  refused: "{kind}, {number}, er ikkje innvilga. Send reviderte planar, eller skriv til oss om de vil følgje kravet."
+  refused: "{kind}, {number}, er ikkje innvilga."
   zone:
     held: Sona har bestillingar i saka. Ikkje utfør dei før stansen er oppheva. Stengt vatn blir sett på som vanleg.
     other: Sona har bestillingar i saka. Sjå kva som gjeld før de rykkjer ut.

@@ -16,6 +16,9 @@ owner_news:
   reopened: Vi behandlar saka om eigedomen din på nytt
   upheld: Vedtaket står ved lag etter klaga
   set_aside: Vedtaket er oppheva
+  corrected: Vedtaket om eigedomen din er retta
+  held: Arbeidet på eigedomen din må vente
+  may_be_reversed: Vi vurderer å gjere om vedtaket om eigedomen din
   resumed: Pålegget gjeld igjen
   repaired: Feilen er utbetra, og vi gir ikkje pålegg
 owner_next:

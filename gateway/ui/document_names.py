@@ -48,6 +48,7 @@ def file_name_of(document: DocumentView, number: int, language: Language) -> str
         name if file.stem in name or document.letter or document.record else f"{name} ({file.stem})"
     )
     mark = texts().text("bundle.mark", language) if document.shielding else ""
+    mark += f" {texts().text('bundle.replaced', language)}" if document.replaced_by else ""
     return portable_name(f"{number:03d} {document.dated_on} {mark} {title}", file.suffix)
 
 

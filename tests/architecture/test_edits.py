@@ -15,6 +15,7 @@ IN_ANOTHER_WAY = {
     "ChangeOrder": "of an order that has moved on the status says no",
     "MoveOrder": "of an order that has moved on the status says no",
     "CorrectDecision": "a second correction is another letter, and both stay",
+    "CorrectInvoiceLine": "adds lines, and a second correction of the same line is refused",
     "CorrectMeter": "adds a fact, and the earlier ones stay in the history",
     "CorrectEntry": "every replaced value is retained and shown beside the form",
     "SetAnswerDate": "the letter, which both read, names the date; each change is told",

@@ -63,10 +63,10 @@ def test_a_case_is_priced_charged_and_waived(new_client: NewWindow, testbed: Des
 
     staff.open("/fakturagrunnlag")
     rows = page.get_by_role("row").filter(has_text=number)
-    rows.locator("summary").click()
+    rows.locator("summary").first.click()
     staff.press("Krediter gebyret")
     expect(page.locator("#f-reason-wrong")).to_be_visible()
-    rows.get_by_label("Begrunnelse").fill("Sendt ved en feil")
+    rows.get_by_label("Begrunnelse").first.fill("Sendt ved en feil")
     staff.press("Krediter gebyret")
     expect(rows).to_contain_text(["Kreditert", "Sendt ved en feil"])
     look(page, "invoice-basis-1280")

@@ -7,10 +7,11 @@ from urllib.parse import urlsplit
 
 from playwright.sync_api import FilePayload, expect
 
+from services.cases.catalogue.corrections import included_types
 from tests.journeys.cases import PDF, decided, fill_in, sent_in, submitted
 from tests.journeys.conftest import OTHER_FIRM, STAFF
 from tests.journeys.visitor import Visitor
-from tests.storage.cases.complete_forms import COMPLETE
+from tests.storage.cases.complete_forms import made
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
@@ -37,7 +38,7 @@ def test_both_firms_always_see_the_same_current_drawings(testbed, new_client):
         statement = sent_in(firm, "FORH", own_reference="Prosjekt 64")["case_id"]
         invitation = {"orgnr": "312124718", "role": "UTF", "right": "contribute"}
         firm.post(f"/cases/{statement}/parties", invitation)
-        join(contractor, statement)
+        join(contractor, builder, statement)
         caseworker.act(statement, "assign")
         caseworker.act(statement, "answer_statement", text="Kapasiteten er god nok.")
 
@@ -45,17 +46,17 @@ def test_both_firms_always_see_the_same_current_drawings(testbed, new_client):
         consultant.press("Gå videre med en søknad")
         consultant.press("Opparbeiding og omlegging av hovedledninger")
         outline = send_continued(consultant, firm, "frame")
-        join(contractor, outline)
+        join(contractor, builder, outline)
         approve(outline)
         drawings_of(outline, consultant, contractor)
 
         consultant.open(f"/saker/{outline}")
         consultant.press("Gå videre med en søknad")
         details = send_continued(consultant, firm, "details")
-        join(contractor, details)
+        join(contractor, builder, details)
         approve(details)
         first = drawings_of(details, consultant, contractor)
-        expect(contractor.page.locator("#status")).to_contain_text("klart til oppstart")
+        expect(contractor.page.locator("#status")).to_contain_text("Klart til oppstart")
 
         revision = revise(consultant, firm, details)
         assert drawings_of(details, consultant, contractor) == first
@@ -67,7 +68,7 @@ def test_both_firms_always_see_the_same_current_drawings(testbed, new_client):
             "Lengdeprofiler og grøftesnitt"
         ]
         contractor.page.locator("#tegninger").get_by_role("link", name="profil-C.pdf").click()
-        expect(contractor.page.locator("#vist")).to_contain_text("profil-C")
+        expect(contractor.page.locator("#vist")).to_contain_text("Last ned")
 
         contractor.open(f"/saker/{details}")
         contractor.press("Meld oppstart")
@@ -85,10 +86,11 @@ def test_both_firms_always_see_the_same_current_drawings(testbed, new_client):
 WAIVED = {"approved": True, "reason": "Levert på papir"}
 
 
-def join(contractor, case_id):
+def join(contractor, builder, case_id):
+    [party] = [x for x in builder.get("/case-invitations")["items"] if x["case_id"] == case_id]
     contractor.open("/saker/invitasjoner")
-    contractor.page.locator("main form button").first.click()
-    contractor.page.wait_for_url(f"**/saker/{case_id}")
+    contractor.page.click(f'form[action$="{party["party_id"]}"] [value=accept]')
+    contractor.page.wait_for_url("**/saker?vis=medvirker")
 
 
 def drawings_of(case_id, *windows):
@@ -98,7 +100,7 @@ def drawings_of(case_id, *windows):
         window.open(f"/saker/{case_id}")
         drawings = window.page.locator("#status [data-drawing]")
         expect(drawings.locator("a")).to_have_count(drawings.count())
-        shown.append(drawings.all_inner_texts())
+        shown.append([" ".join(each.split()) for each in drawings.all_text_contents()])
     assert shown[0]
     assert shown[0] == shown[1]
     return shown[0]
@@ -114,8 +116,9 @@ def send_continued(consultant, firm, stage):
     draft = open_draft(consultant, firm)
     assert {"properties", "owner_name", "own_reference"} <= draft["values"].keys()
     assert "stage" not in draft["values"]
-    lacking = {x: value for x, value in COMPLETE["HOVED"].items() if x not in draft["values"]}
-    case_id = fill_in(firm, draft, lacking | {"stage": stage})
+    answered = draft["values"].keys() - {"firms"} if stage == "frame" else draft["values"].keys()
+    complete = made(included_types()["HOVED"], stage=stage)
+    case_id = fill_in(firm, draft, {x: complete[x] for x in complete if x not in answered})
     until(partial(submitted, firm, case_id), what="received")
     return case_id
 

@@ -143,7 +143,7 @@ def _final_decision(form: PostedForm) -> dict[str, Any]:
 
 def _correction(form: PostedForm) -> dict[str, Any]:
     return {
-        **form.texts("text", "reason"),
+        **form.texts("text", "reason", "client_name"),
         "legal_basis": _legal_basis(form),
         "conditions": _conditions(form),
         "undocumented": _conditions(form, "undocumented"),

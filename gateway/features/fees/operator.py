@@ -98,6 +98,7 @@ async def correct_line(request: Request, caller: Administrator, line_id: str) ->
     """Charge another amount, and return to the same page of the period."""
     form = await read_form(request)
     values = {"amount_ore": _in_ore(form), "reason": form.text("reason")}
+    values["to_applicant"] = form.text("to_applicant") == "yes"
     await submit(request, caller, CorrectInvoiceLine, line_id=line_id, **values)
     return redirect(f"/fakturagrunnlag?{urlencode(_chosen(request))}")
 

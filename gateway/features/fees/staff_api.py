@@ -38,6 +38,8 @@ class Correction(Message):
 
     amount_ore: int
     reason: str
+    to_applicant: bool = False
+    """Whether the case's present applicant pays, instead of the first payer."""
 
 
 router.forward("GET", "/operator/prices", GetPriceList)

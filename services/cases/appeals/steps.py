@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from services.cases.appeals import against_reversal
 from services.cases.appeals.annulment import annul
 from services.cases.case import records
 from services.cases.case.guarded import GuardedCase
@@ -162,6 +163,8 @@ def handle_appeal(
         annul(case, AppealHandled, reason, step=step, body=body, record=record)
     else:
         case.emit(AppealHandled, step=step, reason=shown, body=body, record=record)
+    if action == "overturn_decision" and row.lifecycle == "appeal":
+        against_reversal.overturn(case, reason)
     handle_on_appealed_case(case, action, step, reason, **changes)
 
 

@@ -48,6 +48,7 @@ class AfterApproval:
             documentation_sent=row.status == "completion_reported" and row.waiting_on == "utility",
             duties_open=self.duties_open,
             is_lasting=row.meaning in _LASTING and row.work_status in TO_BE_BUILT,
+            has_refusal=row.unsettled_refusal is not None,
             ended_by_staff=any(each.case is None for each in row.effects.current),
             closed_by_ending=row.effects.closed_from is not None,
         )

@@ -82,7 +82,9 @@ def for_letter(case: GuardedCase) -> list[tuple[Texts, Texts]]:
     rows = [(each.label, each.document_id) for each in current(case)]
     if case.effect == "amends" and (main := case.main_case):
         earlier = [
-            x for x in main.row.effects.revisions if x.case and x.case.case_id != case.row.id
+            x
+            for x in main.row.effects.revisions
+            if x.case and str(x.case.number) < str(case.row.number)
         ]
         old = replaced_by(submitted(case), replaces(case), revise(submitted(main), earlier)[0])
         rows += [(_REPLACES, each.document_id) for each in old if rows]

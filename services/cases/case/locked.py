@@ -202,7 +202,7 @@ class LockedCase(VisibleCase):
             row.waiting_on = "firm"
         elif row.status in TO_BE_BUILT and (since := self.after_approval.redelivered_at):
             row.waiting_on, row.due_at = "utility", since
-        elif row.stage == "held" and (refusal := row.effects.refusal):
+        elif refusal := row.unsettled_refusal:
             row.waiting_on, row.due_at = "utility", refusal.at + _TIME_AFTER_REFUSAL
         elif row.decision and (notice := row.decision.reversal) and notice.respond_by:
             row.waiting_on, row.due_at = "utility", end_of_day(notice.respond_by)

@@ -263,6 +263,11 @@ class CaseType:
         tails = (meter_number_tail(field, value) for field, value in answers)
         return " ".join([*(value for _field, value in answers), *filter(None, tails)])
 
+    @cached_property
+    def client_name_field(self) -> str:
+        """Name of the field that holds the client's name; empty if the type has none."""
+        return next((field.name for x in _clients() if (field := self.field(x["name"]))), "")
+
     def client(self, values: Values) -> ClientView | None:
         """Return the client named in the form; None if the type has no client fields or the name is
         missing.

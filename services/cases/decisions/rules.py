@@ -46,7 +46,9 @@ def ensure_as_proposed(proposal: ProposalView, decision: DecisionView) -> None:
         raise InvalidRequest(errors=[FieldError(field="outcome", code="differs_from_proposal")])
 
 
-def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:
+def ensure_is_correction(
+    before: DecisionView, after: DecisionView, *, is_renamed: bool = False
+) -> None:
     """Require a correction to change the wording but not the number of conditions.
 
     The firm's documentation refers to conditions by position. Raises ConditionsMissing, and
@@ -60,7 +62,7 @@ def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:
     if before.legal_basis:
         ensure_legal_basis(after.outcome, after.legal_basis)
     wording = {"text", "conditions", "undocumented", "legal_basis"}
-    if before.model_dump(include=wording) == after.model_dump(include=wording):
+    if before.model_dump(include=wording) == after.model_dump(include=wording) and not is_renamed:
         raise InvalidRequest(errors=[FieldError(field="text", code="unchanged")])
 
 

@@ -10,6 +10,7 @@ from services.cases.contract.errors import EmptyAnswer
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.submissions import with_files
+from services.cases.effects.refresh import change
 from services.cases.store import submissions
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -23,9 +24,15 @@ def apply(case: LockedCase, request: SupplementCase, answered: Mapping[str, str]
     row, old, files = case.row, request.replaces, request.document_ids
     if (old or request.is_drawing) and not files:
         raise EmptyAnswer(errors=[FieldError(field="document_ids", code="required")])
-    is_drawing = request.is_drawing or old in {x.document_id for x in drawings.current(case)}
+    named = (x for x in drawings.current(case) if old in (x.document_id, x.first_version))
+    drawing = next(named, None)
+    is_drawing = request.is_drawing or drawing is not None
     if is_drawing and row.status not in BEING_HANDLED:
         raise InvalidRequest(errors=[FieldError(field="replaces", code="needs_revision")])
+    if drawing and drawing.revised_by:  # the case is handled again, after its decision fell
+        change(row, superseded=[*row.effects.superseded, drawing.document_id])
+        is_own = drawing.first_version in {x.document_id for x in drawings.submitted(case)}
+        old = drawing.first_version if is_own else ""
     is_in_form = old in case.type.attachments(row.form)
     if old and (old in files or not (is_in_form or _was_sent_later(case, old))):
         raise InvalidRequest(errors=[FieldError(field="replaces", code="not_replaceable")])

@@ -21,6 +21,8 @@ class Effects(BaseModel):
     """The `CaseEffect.key` of each hold that staff have released."""
     ended: CaseEffect | None = None
     """Staff's ending of the permit. It does not apply to a later decision."""
+    superseded: list[str] = []
+    """The ids of revised drawings that the case, while handled again, has got new versions of."""
     closed_from: Status | None = None
     """The status that the case had, if it was closed because its permit ended."""
     current: list[CaseEffect] = []
@@ -35,12 +37,12 @@ class Effects(BaseModel):
 
     @property
     def revisions(self) -> list[CaseEffect]:
-        """The approved revisions, oldest first."""
+        """The approved revisions, in the order in which they were submitted."""
         return [x for x in self.current if (x.effect, x.state) == ("amends", "applies")]
 
     @property
     def refusal(self) -> CaseEffect | None:
-        """The oldest refusal that holds the work, which only staff can release."""
+        """The first refusal that holds the work, which only staff can release."""
         return next((each for each in self.holds if each.state == "refused"), None)
 
 

@@ -98,6 +98,8 @@ class GuardContext:
     reversal_announced: bool = False
     is_lasting: bool = False
     """Whether the case is an open permit for a period, or a registration."""
+    has_refusal: bool = False
+    """Whether a refused dispensation is still to be settled."""
     ended_by_staff: bool = False
     closed_by_ending: bool = False
     """Whether the case was closed because its permit was replaced or ended."""

@@ -273,7 +273,9 @@ GUARDS: dict[str, Guard] = {
     ),
     "documentation_complete": Guard("documentation_incomplete", _documentation_complete),
     "duties_open": _requires(lambda x: x.duties_open, "answer_duty", "no_duties"),
-    "held": _requires(lambda x: x.stage == "held", "release_hold", "nothing_to_undo"),
+    "held": _requires(
+        lambda x: x.stage == "held" or x.has_refusal, "release_hold", "nothing_to_undo"
+    ),
     "not_held": _requires(lambda x: x.stage != "held", "work", "held"),
     "orders_not_held": _requires(lambda x: x.stage != "held" or x.water_left_off, "work", "held"),
     "permit_runs": _requires(

@@ -45,13 +45,14 @@ def with_files(
     if target in attachments:
         others = [each for each in form.get(target) or [] if each not in files and not instead]
         return {**form, target: [*others, *files]}
+    changed = dict(form)
     for name in attachments:
         there = list(form.get(name) or [])
         if target in there:
             at = there.index(target)
             rest = [each for each in there[at + 1 :] if each not in files]
-            return {**form, name: [*there[:at], *files, *rest]}
-    return form
+            changed[name] = [*there[:at], *files, *rest]
+    return changed
 
 
 def without_files(

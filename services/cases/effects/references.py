@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.appeals import against_reversal
 from services.cases.appeals.steps import start_appeal_by_case
 from services.cases.case.form_problems import find_reference_problems
 from services.cases.case.locked import LockedCase
@@ -44,7 +45,7 @@ def refer(followed: LockedCase, case: LockedCase) -> None:
     if row.lifecycle == "appeal" and followed.can_be_appealed:
         start_appeal_by_case(followed, case)
     else:
-        if row.lifecycle == "appeal" and followed.row.is_reversed:  # there is no decision to link
-            case.note("appeal_reversal", {"number": followed.row.number})
+        if row.lifecycle == "appeal" and followed.row.is_reversed:
+            against_reversal.file(followed, case)
         link = CaseLink(case_id=row.id, number=row.number)
         followed.emit(CaseFollowed, following=link, following_title=row.type_title)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, get_args
 
-from services.cases.case import drawings, obligations
+from services.cases.case import completion_letter, drawings, obligations
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.case.questions import list_ending_with
@@ -20,6 +20,7 @@ from services.cases.effects import store
 from services.cases.effects.followers import effect_now
 from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
+from services.chassis.messages import Actor
 
 _ENDED = ("replaced", "ended")
 
@@ -32,42 +33,55 @@ def refresh(case: LockedCase, record: CaseRecord | None = None) -> None:
     row, before, was = case.row, case.row.effects, case.row.stage
     system = lock_as_system(case.work, row)
     system.after_approval = case.after_approval  # it caches the obligations
-    change(row, current=sorted(_derive(system), key=lambda each: each.at))
+    derive(system)
     if was is None or was in get_args(EffectStage):
         row.stage = _stage(system)
     closes = _follow_permit(system, was)
     news = list(_news(row, before, was))
-    if not (news or record or closes or row.effects.current != before.current):
-        return
-    for each in news:
-        system.note(f"effect_{each}", {})
-    row.version += 1
-    system.update_waiting_on()
-    system.emit(
-        CaseAffected,
-        actor=case.actor if record else system.actor,
-        effects=row.effects.current,
-        news=news,
-        replaced=revise(drawings.submitted(system), row.effects.revisions)[1],
-        zone_code=(row.zone or "") if list_ending_with(system) else "",
-        zone_email=system.zone.email if system.zone else "",
-        record=record,
-    )
+    if news or record or closes or row.effects.current != before.current:
+        publish(system, news, record, by=case.actor if record else system.actor)
     if closes:
         LockedOrder.end_all(system, "")
+    if _in_letter(row.effects) != _in_letter(before):
+        completion_letter.replace(system)
+
+
+def derive(case: LockedCase) -> None:
+    change(case.row, current=list(_effects(case)))
+
+
+def publish(case: LockedCase, news: list[EffectNews], record: CaseRecord | None, by: Actor) -> None:
+    row = case.row
+    for each in news:
+        case.note(f"effect_{each}", {})
+    row.version += 1
+    case.update_waiting_on()
+    case.emit(
+        CaseAffected,
+        actor=by,
+        effects=row.effects.current,
+        news=news,
+        replaced=revise(drawings.submitted(case), row.effects.revisions)[1],
+        zone_code=(row.zone or "") if list_ending_with(case) else "",
+        zone_email=case.zone.email if case.zone else "",
+        record=record,
+    )
 
 
 def change(row: Case, **facts: Any) -> None:
     row.stored_effects = row.effects.model_copy(update=facts)
 
 
-def _derive(case: LockedCase) -> Iterator[CaseEffect]:
+def _effects(case: LockedCase) -> Iterator[CaseEffect]:
     row, stored = case.row, case.row.effects
     for each in store.list_followers(case.work.session, row):
         follower = GuardedCase(case.work, each)
         is_named = each.form.get(follower.type.case_field) == row.number  # it can be corrected
         if is_named and (effect := effect_now(follower)):
-            yield effect.model_copy(update={"is_released": effect.key in stored.released})
+            valid = [x for x in effect.drawings if x.document_id not in stored.superseded]
+            yield effect.model_copy(
+                update={"is_released": effect.key in stored.released, "drawings": valid}
+            )
     if stored.ended and stored.ended.round == len(row.earlier_decisions) and row.is_granted:
         yield stored.ended
 
@@ -118,6 +132,18 @@ def _news(row: Case, before: Effects, was: Stage | None) -> Iterator[EffectNews]
         and row.status != "closed"
     ):
         yield "drawings"
+    elif _conditions(now) != _conditions(before) and row.is_granted and row.status != "closed":
+        yield "conditions"
+
+
+def _conditions(effects: Effects) -> list[str]:
+    return [text for each in effects.current for text in (*each.conditions, *each.undocumented)]
+
+
+def _in_letter(effects: Effects) -> tuple[list[str], list[str]]:
+    """Return what a completion letter says of the dispensations and the approved revisions."""
+    stated = [x for x in effects.current if x.effect == "holds" or x in effects.revisions]
+    return _keys(stated), [text for each in stated for text in each.conditions]
 
 
 def _keys(effects: list[CaseEffect]) -> list[str]:

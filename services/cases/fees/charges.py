@@ -142,10 +142,19 @@ def charge_case(work: Work, case: Case, ended_at: datetime) -> None:
         item=item,
         title=case.type_title,
         order_number="",
-        firm_name=case.applicant.name,
-        postal_address=case.applicant.postal_address,
-        firm_orgnr=case.firm_orgnr,
+        **applicant_as_payer(case),
     )
+
+
+def applicant_as_payer(case: Case) -> dict[str, Any]:
+    """Return the columns of a line that the case's present applicant pays."""
+    return {
+        "firm_name": case.applicant.name,
+        "postal_address": case.applicant.postal_address,
+        "firm_orgnr": case.firm_orgnr,
+        "own_reference": case.own_reference,
+        "client": case.customer,
+    }
 
 
 def credit_case(work: Work, case: Case, reason: str) -> bool:
@@ -219,8 +228,7 @@ def follow_person(work: Work, case: Case, reason: str) -> None:
     line = _find_current(work.session, case.id, _case_cause(work.session, case.id))
     payer = case.applicant.name, case.applicant.postal_address
     if line and (line.firm_name, line.postal_address) != payer and due_for(work.session, case):
-        client = {"client": case.customer}
-        charge_again(work, line, reason, firm_name=payer[0], postal_address=payer[1], **client)
+        charge_again(work, line, reason, **applicant_as_payer(case))
 
 
 def _find_current(session: Session, case_id: str, cause: str) -> FeeLine | None:
@@ -266,7 +274,13 @@ def _charge(work: Work, case: Case, fee: Fee, **columns: Any) -> None:
         "kommunenr": _municipality(work.session, case),
         "own_reference": case.own_reference,
     }
-    amount = {"amount_ore": fee.amount_ore, "vat_percent": fee.vat_percent}
+    same = select(FeeLine.amount_ore).filter_by(
+        case_id=case.id, item=columns["item"], order_number=columns["order_number"]
+    )
+    corrected = same.where(FeeLine.cause.startswith("again:")).order_by(FeeLine.id.desc()).limit(1)
+    with work.session.no_autoflush:  # a correction holds if the same thing is charged again
+        amount_ore = work.session.scalar(corrected) or fee.amount_ore
+    amount = {"amount_ore": amount_ore, "vat_percent": fee.vat_percent}
     _add(work, {**about, **amount, "reason": "", **columns})
 
 

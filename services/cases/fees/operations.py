@@ -30,6 +30,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.fees import charges, store
 from services.cases.fees.model import FeeLine, Price
 from services.cases.fees.rules import WASTED_TRIP_TITLE, case_item, order_item, with_vat
+from services.cases.model import Case
 from services.cases.store import case_types
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
@@ -112,7 +113,9 @@ def correct_invoice_line(request: CorrectInvoiceLine, work: Work) -> InvoiceLine
     line = store.find_charge(work.session, work.actor.utility, request.line_id)
     if line is None:
         raise InvoiceLineNotFound
-    if not charges.charge_again(work, line, request.reason, amount_ore=request.amount_ore):
+    payer = charges.applicant_as_payer(work.session.get_one(Case, line.case_id))
+    changed = {"amount_ore": request.amount_ore, **(payer if request.to_applicant else {})}
+    if not charges.charge_again(work, line, request.reason, **changed):
         raise InvalidRequest(errors=[FieldError(field="amount_ore", code="line_corrected")])
     facts = request.model_dump(include={"amount_ore", "reason"})
     facts["number"] = line.order_number or line.case_number

@@ -43,8 +43,7 @@ from services.cases.contract.types.parties import (
 )
 from services.cases.domain.effects import Effects, SentDrawings
 from services.cases.domain.roles import Roles
-from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.domain.transitions.base import APPROVED, EX_OFFICIO, IN_FORCE, LifecycleName
+from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
 from services.cases.model.base import Base, Json
@@ -58,14 +57,13 @@ from services.cases.model.case_indexes import (
     SEARCH_TEXT,
     answer_to,
 )
+from services.cases.model.case_outcome import CaseOutcome
 from services.cases.model.read_models import current_firm, current_name
 from services.chassis.db.planned import PLANNED
 from services.chassis.messages import Actor
 
-_NO_EFFECTS = Effects()
 
-
-class Case(Base):
+class Case(CaseOutcome, Base):
     """A case, from draft to final status.
 
     While the case waits on either side, its firm and people are shown with their current names. The
@@ -244,11 +242,6 @@ class Case(Base):
         return withheld_from(actor, self.withheld).form(self.form)
 
     @property
-    def effects(self) -> Effects:
-        """What other cases do to this one; `effects/refresh.py` keeps it current."""
-        return self.stored_effects or _NO_EFFECTS
-
-    @property
     def roles(self) -> Roles:
         return Roles(self.role_fields or {})
 
@@ -281,35 +274,6 @@ class Case(Base):
     def is_running(self) -> bool:
         """Whether the case is waiting on the firm or the utility."""
         return self.waiting_on != "nobody"
-
-    @property
-    def has_decision(self) -> bool:
-        return self.decision is not None
-
-    @property
-    def is_granted(self) -> bool:
-        """Whether the case is approved or accepted, and that has not been set aside."""
-        if self.status not in IN_FORCE:
-            return False
-        return self.decision.outcome in APPROVED if self.decision else self.stage != "not_accepted"
-
-    @property
-    def is_reversed(self) -> bool:
-        """Whether the utility has reversed its decision, and not yet made a new one."""
-        last = self.earlier_decisions[-1].reversal if self.earlier_decisions else None
-        return bool(last and last.ground) and self.status in BEING_HANDLED
-
-    @property
-    def is_completed(self) -> bool:
-        """Whether the case is closed and its work was reported as completed."""
-        return self.status == "closed" and self.completed_on is not None
-
-    @property
-    def work_status(self) -> Status:
-        """The status of the work, which during an appeal is the status before the appeal."""
-        if self.status == "appealed" and self.appeal:
-            return self.appeal.status_before
-        return self.status
 
     @property
     def stored_firm(self) -> FirmRef:
@@ -400,25 +364,6 @@ class Case(Base):
         return CaseRef(
             case_id=self.id, number=self.number, type_title=self.type_title, place=self.place
         )
-
-    @property
-    def may_be_appealed(self) -> bool:
-        """Whether the case has an appealable decision, regardless of the appeal deadline."""
-        return self.appeal_until is not None
-
-    @property
-    def decided_at(self) -> datetime | None:
-        return self.decision.decided_at if self.decision else None
-
-    @property
-    def appeal_until(self) -> datetime | None:
-        """The applicant's deadline for an appeal against the decision."""
-        return self.decision.appeal_until if self.decision else None
-
-    @property
-    def awaits_notice(self) -> bool:
-        """Whether the decision has yet to be posted, so that its appeal period has not begun."""
-        return self.may_be_appealed and self.appeal_notice == ""
 
 
 for _retired in ("owner", "repair"):  # unmapped; replicas of 0.4 select them during an upgrade

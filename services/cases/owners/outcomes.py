@@ -30,11 +30,16 @@ _AFTER_APPEAL: dict[str, OwnerNews] = {
     "rejected": "upheld",
     "overturned": "set_aside",
 }
-_AFTER_REVERSAL: dict[str, OwnerNews] = {"announced": "may_be_reversed", "reversed": "set_aside"}
+_AFTER_REVERSAL: dict[str, OwnerNews] = {
+    "announced": "may_be_reversed",
+    "dropped": "stands",
+    "reversed": "set_aside",
+}
 _AFTER_EFFECT: dict[str, OwnerNews] = {
     "replaced": "closed",
     "ended": "closed",
     "restored": "reopened",
+    "released": "released",
 }
 
 

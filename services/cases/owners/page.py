@@ -33,6 +33,7 @@ def page_of(case: VisibleCase, consent: Consent) -> OwnerPage:
     row, terms = case.row, TERMS.get(case.row)
     form = (row.withheld or Withheld()).form(row.form)
     described = str(row.roles.read(form).get("description", ""))
+    last = row.earlier_decisions[-1] if row.is_reversed else row.decision
     page = OwnerPage(
         case_id=row.id,
         number=row.number or "",
@@ -50,6 +51,7 @@ def page_of(case: VisibleCase, consent: Consent) -> OwnerPage:
         repair_by=terms.repair_by if terms else None,
         decision=_decision(case),
         outcome=outcome_of(row),
+        reversal=last.reversal if last else None,
         held_by=row.effects.holds if row.stage == "held" else [],
         work="" if terms else f"{kind_of_work(case.type, form)}\n{described}".strip(),
         answer=consent.own_answer and consent.own_answer.model_copy(update={"recipient": ""}),
@@ -87,7 +89,6 @@ def _decision(case: GuardedCase) -> OwnerDecision | None:
         appeal_weeks=case.type.definition.appeal_weeks,
         appeal_body=case.appeal_body,
         corrected=decision.corrected,
-        comment_by=decision.reversal.respond_by if decision.reversal else None,
     )
 
 

@@ -74,7 +74,11 @@ class Owners(Plugin):
         if asks:  # an open page of an earlier link must not confirm what it does not show
             owner = owner.redirected(owner.contact)
             OWNER.set(row, owner.model_copy(update={"asked_about": consent.subject}))
-        if news := news_in(event, case):
+        news = news_in(event, case)
+        if news in ("held", "released"):
+            OWNER.set(row, owner.model_copy(update={"is_waiting": news == "held"}))
+            news = None if owner.is_waiting == (news == "held") else news
+        if news:
             for former in ("", *consent.former_objectors):
                 links.send(case, news, former=former)
         if asks:

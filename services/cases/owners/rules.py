@@ -49,6 +49,8 @@ class Owner(BaseModel):
     asked_about: Subject | None = None
     """What the links of this generation ask about."""
     sent_at: datetime | None = None
+    is_waiting: bool = False
+    """Whether the owner has been notified that the work must wait, and not yet of its release."""
 
     def redirected(self, contact: str, *, by_staff: bool = False) -> Owner:
         """Return the owner with this recipient, and with the earlier links ended."""

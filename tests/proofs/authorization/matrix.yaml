@@ -512,6 +512,8 @@
     POST /api/v1/cases/{case_id}/actions/accept_notice: {with: {case_id: application}}
     POST /api/v1/cases/{case_id}/actions/return_documentation:
       body: {returned: [{item: trench_photos, reason: Vis tilknytningen}]}
+    POST /api/v1/cases/{case_id}/actions/announce_reversal: {body: {reason: Feil i vedtaket, respond_by: "$FUTURE_YEAR-01-15"}}
+    POST /api/v1/cases/{case_id}/actions/reverse_decision: {body: {reason: Feil i vedtaket, ground: invalid}}
     POST /api/v1/cases/{case_id}/actions/*: {body: {reason: Nye opplysninger}}
     POST /api/v1/cases/{case_id}/previews/request_information: {body: {missing: [{text: "Hvor dypt?"}]}}
     POST /api/v1/cases/{case_id}/previews/add_to_letter: {body: {missing: [{text: "Hvor dypt?"}]}}

@@ -206,7 +206,13 @@ def test_reopening_a_notice_is_atomic(careful: FaultInjectingDriver, driver: Dri
     assert careful.request(reopening, CASEWORKER).status == "in_progress"
 
 
-@breaks("announce_reversal", "drop_reversal", "reverse_decision")
+@breaks(
+    "announce_reversal",
+    "drop_reversal",
+    "reverse_decision",
+    "overturn_reversal",
+    "overturn_decision",
+)
 def test_reversal_is_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
     named = {"case_id": driver.decided().case_id, "reason": REASON}
     careful.request(
@@ -214,7 +220,9 @@ def test_reversal_is_atomic(careful: FaultInjectingDriver, driver: Driver) -> No
     )
     careful.request(DropReversal(**named), APPROVER)
     reversal = ReverseDecision(**named, ground="invalid", notice_omitted="heard")
-    assert careful.request(reversal, APPROVER).status == "in_progress"
+    case = careful.request(reversal, APPROVER)
+    appeal = driver.assigned("KLAGE", followed_case=case.number)
+    careful.request(OverturnDecision(case_id=appeal.case_id, reason=REASON), APPROVER)
 
 
 @breaks(

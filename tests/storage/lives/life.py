@@ -198,9 +198,11 @@ class Life:
 
     def announce_reversal(self):
         self.explain("approver", AnnounceReversal, respond_by=DAYS[0])
+        self.model.for_owner.add(self.last("reason"))
 
     def reverse(self):
         self.explain("approver", ReverseDecision, **REVERSAL)
+        self.model.for_owner.add(self.last("reason"))
         assert self.case.status == "in_progress"
         assert not [x for x in self.case.orders if x.kind != "turn_on" and x.status == "sent"]
         self._ask_owner_again()

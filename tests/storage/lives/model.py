@@ -60,6 +60,8 @@ class Model:
     placed_by: dict[str, str] = field(default_factory=dict)
     decided_on: set[Text] = field(default_factory=set)
     """The answers that a decision may have, and that the applicant retains with it."""
+    for_owner: set[Text] = field(default_factory=set)
+    """The reasons for a reversal and for its advance notice, which the owner reads."""
     is_disposed: bool = False
     owner_contact: str = ""
     owner_answers: list[OwnerAnswer] = field(default_factory=list)

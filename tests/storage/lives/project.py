@@ -63,8 +63,6 @@ class Related:
 class Project:
     life: object
     cases: list[Related] = field(default_factory=list)
-    revisions: list[Related] = field(default_factory=list)
-    """The approved revisions, in the order of their approval."""
 
     def send(self, kind):
         """Send a dispensation or a revision for the town's case."""
@@ -128,8 +126,6 @@ class Project:
             case.is_appealed = step == "appeal"
         if phase:
             case.phase, case.is_released, case.is_ended = phase, False, False
-            self.revisions = [x for x in self.revisions if x is not case]
-            self.revisions += [case] * ((case.kind, phase) == ("REV", "approved"))
 
     def release(self):
         self.life.explain("approver", ReleaseHold)
@@ -139,6 +135,11 @@ class Project:
     @property
     def followers(self):
         return [each for each in self.cases if each.kind in ("DISP", "REV")]
+
+    @property
+    def revisions(self):
+        """The approved revisions, in the order in which they were sent."""
+        return [x for x in self.cases if (x.kind, x.phase) == ("REV", "approved")]
 
     @property
     def holds(self):

@@ -125,7 +125,10 @@ def owner_reads_only_the_work_and_the_outcome(life):
         assert PRIVATE not in page.text
         for text in model.found_in(page.text):
             own = [x.objection for x in model.owner_answers if x.recipient == model.owner_contact]
-            assert text.kind in ("decision", "condition", "description") or text in own
+            assert text.kind in ("decision", "condition", "description") or text in {
+                *own,
+                *model.for_owner,
+            }
             assert text.entry not in model.shielded
 
 

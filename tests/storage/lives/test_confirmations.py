@@ -278,8 +278,16 @@ def not_granted(life):
         yield CloseCase(**life.on)
 
 
+def reversal_appealed(life):
+    life.approve()
+    life.reverse()
+    for _ in range(2):
+        life.town.submit("KLAGE", followed_case=life.town.number)
+        yield ProposeDecision(**life.on, outcome="approved", text="Godkjent")
+
+
 QUESTIONS = [
-    *(not_granted, orders_cancelled, approval_is_lost, case_held),
+    *(reversal_appealed, not_granted, orders_cancelled, approval_is_lost, case_held),
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),
     *(objections, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),

@@ -10,7 +10,7 @@ from services.cases.contract.operations.corrected_decisions import CorrectDecisi
 from services.cases.contract.operations.endings import ReopenNotice
 from services.cases.contract.operations.staff_cases import CorrectRegistration
 from services.chassis import clock
-from tests.storage.lives.answering import answer, submit
+from tests.storage.lives.answering import answer, finish, submit
 from tests.storage.lives.project import WHY
 
 
@@ -25,14 +25,37 @@ def lines(life):
     return life.call("staff", basis).items
 
 
-@pytest.mark.parametrize(("appeal_anew", "status"), [(True, "returned"), (False, "delivered")])
-def test_a_corrected_condition_is_no_longer_approved(life, appeal_anew, status):
+@pytest.mark.parametrize("appeal_anew", [True, False])
+def test_a_corrected_condition_must_be_documented_again(life, appeal_anew):
     life.approve()
     item = {**life.on, "item": life.case.checklist.items[-1].item}
     life.do("a", DeliverItem(**item, text="Prøvd ved 6 bar"))
     life.do("staff", CheckItem(**item, approved=True))
     correct(life, appeal_anew=appeal_anew)
-    assert life.case.checklist.items[-1].status == status
+    assert life.case.checklist.items[-1].status == "returned"
+
+
+def test_the_completion_letter_stops_approving_a_corrected_condition(life):
+    life.approve()
+    finish(life, life.case)
+    correct(life)
+    assert str(life.last("condition")) not in life.town.letter(life.town.case_id, "completion")
+
+
+def test_a_misspelt_client_is_corrected_in_the_decision(life):
+    life.approve()
+    form = {"text": life.case.decision.text, "conditions": life.case.decision.conditions[0]}
+    form |= {"client_name": "Rett Navn", "reason": "Feil navn"}
+    life.town.post(f"/saker/{life.town.case_id}/rett-vedtak", form, who="approver")
+    assert "Vedtaket gjelder Rett Navn" in life.town.letter(life.town.case_id, "decision")
+
+
+def test_a_fee_is_moved_to_the_firm_that_has_the_case(life):
+    life.approve()
+    life.transfer("b")
+    form = {"amount": "1000", "reason": "Feil foretak", "to_applicant": "yes"}
+    life.town.post(f"/fakturagrunnlag/{lines(life)[0].line_id}/rett", form)
+    assert [x.firm_name for x in lines(life)] == ["Ada Rør AS", "Ada Rør AS", "Bo Rør AS"]
 
 
 def test_every_firm_and_the_owner_learn_of_a_correction(life):
@@ -76,6 +99,8 @@ def test_a_wrong_amount_is_credited_and_charged_again(life):
     assert [x.amount_ore for x in lines(life)] == [1_850_000, -1_850_000, 185_000]
     life.others.call(ReopenNotice(case_id=case.case_id, **WHY))
     assert sum(x.amount_ore for x in lines(life)) == 0
+    answer(life, life.others.reload(case))
+    assert sum(x.amount_ore for x in lines(life)) == 185_000
 
 
 def test_the_bill_follows_a_corrected_name(life):

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import re
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.corrected_decisions import CorrectDecision
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm, SubmitCase
@@ -15,13 +18,16 @@ from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.orders import RejectOrder
 from services.cases.contract.operations.parties import AnswerInvitation, InviteParty
 from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reversals import ReverseDecision
 from services.documents.contract.operations import ListDocuments
 from services.documents.contract.operations.journal import ListPublicJournal
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.lives.answering import answer, enabled, finish, submit
 from tests.storage.lives.life import DAYS
+from tests.storage.lives.project import REVERSAL, WHY
 from tests.storage.lives.test_confirmations import water_left_off
 from tests.storage.lives.town import ORGNRS
+from tests.support.markers import text_of
 
 CONTRACTOR = "post@b.example"
 
@@ -295,6 +301,9 @@ def test_a_refused_dispensation_is_in_the_queue_until_staff_release_the_work(lif
     life.town.post(f"/saker/{case.case_id}/opphev-stans", {"reason": "Løst"}, who="approver")
     case = life.others.reload(life.case)
     assert (case.stage, case.waiting_on) == (None, "nobody")
+    to_owner = life.town.mail_to("eier@liv.example")
+    assert sum("må vente" in each for each in to_owner) == 1
+    assert "trenger ikke vente" in to_owner[-1]
 
 
 def test_a_shielded_revision_is_hidden_in_the_main_case_too(life):
@@ -343,3 +352,77 @@ def test_a_revision_names_a_drawing_by_either_id_but_no_other(life):
     second, newer = revise(life, replaces_drawings=[file])
     life.others.decide(second)
     assert drawings_shown(life, "a") == [newer]
+
+
+def test_the_newest_revision_applies_whichever_is_approved_last(life):
+    life.others.decide(life.case)
+    (older, _), (newer, file) = revise(life), revise(life, "plan-D.pdf")
+    life.others.decide(newer)
+    life.others.decide(older)
+    assert drawings_shown(life, "a") == [file]
+    assert "plan-D" not in life.town.letter(older.case_id, "decision")
+
+
+@pytest.mark.parametrize("which", ["first_version", "document_id"])
+def test_after_a_reversal_a_new_version_replaces_a_revised_drawing(life, which):
+    life.others.decide(life.case)
+    life.others.decide(revise(life)[0])
+    life.do("approver", ReverseDecision(**life.on, **WHY, **REVERSAL))
+    new, old = life.town.upload("plan-D.pdf"), getattr(life.case.drawings[0], which)
+    life.do("a", SupplementCase(**life.on, document_ids=[new], replaces=old))
+    assert [each.document_id for each in life.others.decide(life.case).decision.drawings] == [new]
+
+
+def test_downloads_mark_the_replaced_drawings(life):
+    life.others.decide(life.case)
+    life.others.decide(revise(life)[0])
+    path = f"/api/v1/cases/{life.town.case_id}/documents"
+    names = ZipFile(BytesIO(life.town.get("a", f"{path}.zip").content)).namelist()
+    assert ["plan-C" in each for each in names if "ERSTATTET" in each] == [False]
+    assert "Erstattet av en nyere versjon" in text_of(life.town.get("a", f"{path}.pdf").content)
+
+
+def test_every_firm_learns_of_a_revisions_corrected_condition(life):
+    life.others.decide(life.case)
+    life.join("b")
+    on = {"case_id": revise(life)[0].case_id}
+    terms = {
+        "outcome": "approved_with_conditions",
+        "conditions": ["Dybde 1,8 m"],
+        "text": "Vurdert",
+    }
+    life.call("staff", AssignCase(**on))
+    life.call("staff", ProposeDecision(**on, **terms, sure=True))
+    life.others.call(DecideCase(**on), "approver")
+    life.others.call(CorrectDecision(**on, **WHY, conditions=["Dybde 2,8 m"]), "approver")
+    assert "vilkårene er endret" in life.town.mail_to(CONTRACTOR)[-1]
+
+
+def test_a_dispensation_that_is_lost_after_completion_changes_the_letter(life):
+    life.others.decide(life.case)
+    dispensation, _ = answer(life, submit(life, "DISP"))
+    finish(life, life.others.reload(life.case))
+
+    life.others.call(ReverseDecision(case_id=dispensation.case_id, **WHY, **REVERSAL), "approver")
+    life.others.decide(life.others.reload(dispensation), "refused")
+
+    assert "Ikke innvilget" in life.town.letter(life.town.case_id, "completion")
+    assert life.others.reload(life.case).waiting_on == "utility"
+    life.town.post(f"/saker/{life.town.case_id}/opphev-stans", {"reason": "Rettet"}, who="approver")
+    assert life.others.reload(life.case).waiting_on == "nobody"
+
+
+def test_the_upgrade_sends_nothing_about_a_finished_case(life):
+    life.others.decide(life.case)
+    life.others.decide(submit(life, "DISP"), "refused")
+    portal = life.town.portal
+    portal.sql("cases", 'UPDATE "case" SET effects = NULL, stage = NULL RETURNING id')
+    portal.sql("cases", 'INSERT INTO effect_backlog SELECT id FROM "case" RETURNING case_id')
+    finish(life, life.others.reload(life.case))
+    before = life.town.entries(), life.town.mail_to("post@a.example")
+
+    portal.sweep("derive_effects")
+
+    life.reload()
+    assert (life.case.waiting_on, len(life.case.effects)) == ("nobody", 1)
+    assert (life.entries, life.town.mail_to("post@a.example")) == before

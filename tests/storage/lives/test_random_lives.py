@@ -22,6 +22,7 @@ from tests.storage.lives.model import FIRMS
 from tests.storage.lives.promises import PROMISES
 
 LIVES = int(os.environ.get("LIVES", "3"))
+SEED = int(os.environ.get("SEED", "0"))
 STEPS = 12
 OPEN = ("sent", "accepted", "planned", "postponed")
 
@@ -119,7 +120,7 @@ class Lives(RuleBasedStateMachine):
 
     @initialize(seed=st.integers(0, 2**32))
     def begin(self, seed):
-        self.life, self.dice = Life(self.reader.town), Random(seed)
+        self.life, self.dice = Life(self.reader.town), Random(seed + SEED)
         self.counts["lives"] += 1
         self.focus = 25 if self.counts["lives"] % 2 == 0 else 0.5  # on related cases
         if self.focus > 1 and self.dice.random() < 0.8:

@@ -6,6 +6,7 @@ import pytest
 
 from services.cases.contract.operations.appeals import AppealDecision, OverturnDecision
 from services.cases.contract.operations.fees import GetInvoiceBasis
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.operations.reversals import (
     AnnounceReversal,
@@ -119,3 +120,31 @@ def test_the_repair_order_is_open_again(life, set_aside):
     set_aside(life, repair)
 
     assert life.others.reload(order).stage == "ordered"
+
+
+@pytest.mark.parametrize("is_refused", [False, True])
+def test_a_successful_appeal_against_a_reversal_reaches_the_case(life, is_refused):
+    life.others.decide(life.case)
+    by_reversal(life, life.case)
+    on = {"case_id": life.town.submit("KLAGE", followed_case=life.town.number).case_id}
+    if is_refused:
+        life.others.decide(life.others.reload(life.case), "refused")
+    life.call("staff", AssignCase(**on))
+
+    life.others.call(OverturnDecision(**on, **WHY), "approver")
+
+    case = life.others.reload(life.case)
+    assert (case.status, case.decision, case.waiting_on) == ("in_progress", None, "utility")
+    shown = life.town.shown(f"/saker/{case.case_id}", "a")
+    assert ("har ført fram" in shown, "Klag på omgjøringen" in shown) == (True, False)
+
+
+def test_the_owner_reads_why_a_decision_is_reversed(life):
+    life.ask_owner("a")
+    life.answer_as_owner(True)
+    life.approve()
+    life.do("approver", AnnounceReversal(**life.on, reason="Feil høyde", respond_by=days(7)))
+    assert "Feil høyde" in life.town.shown(f"/eier/{life.links()[-1]}", "public")
+    by_reversal(life, life.case)
+    shown = life.town.shown(f"/eier/{life.links()[-1]}", "public")
+    assert (WHY["reason"] in shown, "klage på omgjøringen" in shown) == (True, True)

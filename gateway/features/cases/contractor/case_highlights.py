@@ -56,6 +56,7 @@ def document_names(
     A delivered file is named after its checklist item, and a new version after the one it replaces.
     """
     names = {each.document_id: name_of(each, language) for each in documents}
+    names |= {x.document_id: x.label[language] for x in case.drawings if x.revised_by}
     for item in case.checklist.items:
         if not item.condition:  # a condition's label is its full text
             names.update(dict.fromkeys(item.document_ids, item.label[language]))

@@ -45,7 +45,6 @@ def choices(
             files[each.document_id].filename if each.document_id in files else "",
         )
         for each in case.drawings
-        if is_decided or not each.revised_by
     ]
     drawings.append((NEW_DRAWING, text("drawings.new_drawing"), ""))
     others = [("", text("drawings.something_else"), "")] + [

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.events.decisions import DecisionCorrected
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Lines, Query, staff
+from services.chassis.messages import Lines, OneLine, Query, staff
 
 
 class CorrectDecision(StaffMove):
@@ -23,6 +23,8 @@ class CorrectDecision(StaffMove):
     undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
     legal_basis: Annotated[str, Field(max_length=4000), Lines] | None = None
+    client_name: Annotated[str, Field(max_length=200), OneLine] | None = None
+    """The right spelling of the client's name in a firm's case. It changes the form's answer."""
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     """Description of the correction, printed in the letter."""
     appeal_anew: bool = False

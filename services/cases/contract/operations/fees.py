@@ -73,7 +73,7 @@ class WaiveInvoiceLine(Command[InvoiceLine]):
 
 
 class CorrectInvoiceLine(Command[InvoiceLine]):
-    """Credit a charge unless it is waived, charge another amount, and return the credit.
+    """Credit a charge unless it is waived, charge again, and return the credit.
 
     A charge is corrected once; correct the new line to change it again.
     """
@@ -83,4 +83,6 @@ class CorrectInvoiceLine(Command[InvoiceLine]):
     line_id: str = Field(max_length=64)
     amount_ore: int = Field(ge=1, le=MAX_AMOUNT_ORE)
     """Excluding VAT."""
+    to_applicant: bool = False
+    """Whether the case's present applicant pays, instead of the first payer."""
     reason: Annotated[str, Field(min_length=3, max_length=300), OneLine]

@@ -258,7 +258,7 @@ class CaseView(CaseRow):
     effect: Effect | None = None
     """What this case does to the case that its form refers to."""
     effects: list[CaseEffect] = []
-    """What other cases, or staff, now do to this case, oldest first."""
+    """What other cases, or staff, now do to this case, in the order of their numbers."""
     drawings: list[Drawing] = []
     """The drawings that apply, with approved revisions; before an approval, those submitted."""
     replaces_drawings: list[str] | None = None

@@ -29,6 +29,9 @@ class Reversal(Message):
     ground: Ground | None = None
     """None until the decision is reversed."""
     notice_omitted: NoticeOmitted | None = None
+    appeal_ids: list[str] = []
+    """The ids of the appeal cases against it."""
+    is_overturned: bool = False
 
 
 class DecisionView(Message):

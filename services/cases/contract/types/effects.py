@@ -9,7 +9,7 @@ from services.cases.contract.types.enums import Effect, Texts
 from services.cases.contract.types.parties import CaseLink
 from services.chassis.messages import Message
 
-EffectNews = Literal["held", "released", "drawings", "replaced", "ended", "restored"]
+EffectNews = Literal["held", "released", "drawings", "conditions", "replaced", "ended", "restored"]
 """A change that the firms on a case are notified of."""
 
 

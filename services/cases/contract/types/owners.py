@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Literal
 
+from services.cases.contract.types.decisions import Reversal
 from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import Outcome, RepairStage, Status, Texts
 from services.cases.contract.types.fees import Fee
@@ -47,7 +48,9 @@ OwnerNews = Literal[
     "resumed",
     "corrected",
     "held",
+    "released",
     "may_be_reversed",
+    "stands",
 ]
 
 
@@ -161,8 +164,6 @@ class OwnerDecision(Message):
     appeal_body: Texts | None
     corrected: str = ""
     """What the latest correction changed."""
-    comment_by: date | None = None
-    """The last day for comments, if the utility has given notice that it may reverse it."""
 
 
 class OwnerPage(Message):
@@ -185,6 +186,8 @@ class OwnerPage(Message):
     repair_by: date | None = None
     decision: OwnerDecision | None
     outcome: OwnerOutcome = "handling"
+    reversal: Reversal | None = None
+    """The advance notice of a reversal, or the reversal until there is a new decision."""
     held_by: list[CaseEffect] = []
     """The cases that the work must wait for."""
     work: str = ""

@@ -75,6 +75,7 @@ RecordSubject = Literal[
     "announce_reversal",
     "drop_reversal",
     "reverse_decision",
+    "overturn_reversal",
     "release_hold",
     "end_permit",
     "restore_permit",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import letter_summary
+from services.cases.case import completion_letter, letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.decisions import DecisionCorrected
 from services.cases.contract.operations.corrected_decisions import (
@@ -14,7 +14,7 @@ from services.cases.contract.types.decisions import DecisionView
 from services.cases.contract.types.parties import PersonRef
 from services.cases.decisions.rules import ensure_is_correction
 from services.cases.domain.deadlines import appeal_until
-from services.cases.store import completion
+from services.cases.store import completion, submissions
 from services.chassis.db.work import Work
 
 
@@ -45,12 +45,13 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
             "corrected": request.reason,
         }
     )
-    ensure_is_correction(before, after)
+    is_renamed = _rename_client(case, request.client_name)
+    ensure_is_correction(before, after, is_renamed=is_renamed)
     anew = {"appeal_anew": True} if request.appeal_anew else {}
     case.apply("correct_decision", facts={"reason": request.reason, **anew})
     conditions = case.after_approval.own_conditions
     case.row.decision = after
-    _check_again(case, conditions, request)
+    is_returned = _return_changed(case, conditions, request.reason)
     if request.appeal_anew and not case.row.awaits_notice:
         case.start_appeal_period()
     case.emit(
@@ -76,20 +77,32 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
         appeal_body=case.appeal_body,
         client=case.client,
     )
+    if is_renamed or is_returned:
+        completion_letter.replace(case)
     return case.view()
 
 
-def _check_again(case: LockedCase, before: dict[str, str], request: CorrectDecision) -> None:
-    """Take back the review of each changed condition. A new meaning needs new documentation."""
+def _return_changed(case: LockedCase, before: dict[str, str], reason: str) -> bool:
+    """Return the documentation of each changed condition to the firm, and say whether any was."""
     deliveries = completion.list_deliveries(case.work.session, case.row.id)
-    for item, text in case.after_approval.own_conditions.items():
-        if text == before[item] or (delivery := deliveries.get(item)) is None:
-            continue
-        if request.appeal_anew:
-            delivery.status, delivery.reason = "returned", request.reason
-        elif delivery.status == "approved":
-            delivery.status = "delivered" if delivery.delivered_at else "missing"
+    now = case.after_approval.own_conditions
+    changed = [deliveries[x] for x in now if now[x] != before[x] and x in deliveries]
+    for delivery in changed:
+        delivery.status, delivery.reason = "returned", reason
     case.update_waiting_on()
+    return bool(changed)
+
+
+def _rename_client(case: LockedCase, name: str | None) -> bool:
+    """Correct the client's name in a firm's form, and return whether it changed."""
+    row, field = case.row, case.type.client_name_field
+    if not name or row.applicant.is_person or row.form.get(field, name) == name:
+        return False
+    case.set_form({**row.form, **case.type.normalise({field: name})})
+    submissions.add(case.work, row, corrects=True)
+    if row.withheld and row.withheld.client:
+        row.withheld = row.withheld.with_answers({field: name})
+    return True
 
 
 def preview_correction(request: PreviewCorrection, work: Work) -> DecisionCorrected:

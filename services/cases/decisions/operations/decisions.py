@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
+from services.cases.appeals import against_reversal
 from services.cases.case import drawings, letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.case.questions import ask_about_quotations
@@ -40,6 +41,7 @@ from services.cases.domain.deadlines import appeal_until, lapses_at
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.store import absences
 from services.chassis.db.work import Work
+from services.chassis.messages import Question
 
 
 def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
@@ -50,7 +52,7 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("propose_decision")
-    case.apply("propose_decision", facts={"outcome": request.outcome})
+    case.apply("propose_decision", facts={"outcome": request.outcome}, asks=_asks(case))
     ask_about_quotations(case, request)
     ensure_conditions_fit(request.outcome, [*request.conditions, *request.undocumented])
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
@@ -143,7 +145,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     ensure_conditions_fit(outcome, decision.all_conditions)
     if work.checks.apply("reasons") and row.proposal:
         ensure_reasons_fit(row.proposal, decision)
-    case.apply("decide", outcome=outcome, facts={"outcome": outcome})
+    case.apply("decide", outcome=outcome, facts={"outcome": outcome}, asks=_asks(case))
     ask_about_quotations(case, decision)
     if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
         work.record("decided_alone", chain=f"case:{row.id}", facts={"outcome": outcome})
@@ -171,6 +173,10 @@ def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
     Raises the same errors, but asks no questions.
     """
     return work.rehearse(lambda: decide_case(request.move, work), DecisionRecorded)
+
+
+def _asks(case: LockedCase) -> list[Question]:
+    return [Question("reversal_appealed", against_reversal.list_pending(case))]
 
 
 def _terms(case: LockedCase, decision: DecisionView | ProposeDecision) -> dict[str, Any]:

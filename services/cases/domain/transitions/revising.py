@@ -29,11 +29,20 @@ REVERSING: tuple[Transition, ...] = (
         asks=("left_by_ending",),
         clock="start",
     ),
+    Transition(
+        "overturn_reversal",
+        APPEALABLE,
+        "in_progress",
+        "system",
+        "AppealHandled",
+        clock="start",
+        optional=True,
+    ),
 )
 """Forvaltningsloven section 35. While it is appealed, a decision is overturned instead."""
 
 EFFECTS: tuple[Transition, ...] = (
-    replace(_by_approver("release_hold", TO_BE_BUILT, "CaseAffected", "held"), beside_appeal=True),
+    _by_approver("release_hold", IN_FORCE, "CaseAffected", "held"),
     replace(
         _by_approver("end_permit", IN_FORCE, "CaseAffected", "permit_runs"),
         asks=("left_by_ending",),

@@ -37,7 +37,7 @@ class Entry:
     row: Document
     parts: Sequence[Part]
     mark: str
-    """The shielding notice; empty if the document is not shielded."""
+    """The notice that the document is shielded or replaced; otherwise empty."""
 
 
 def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
@@ -70,6 +70,8 @@ def _entries(
         mark = ""
         if shielding := bundle.shieldings.get(row.id):
             mark = texts("contents.shielded", basis=legal_bases.reference(shielding.basis))
+        elif row.replaced_by:
+            mark = texts("contents.replaced")
         parts = gather(work, row, file, names.get(row.id, row.title)[:MAX_NAME_LENGTH])
         yield Entry(row, [replace(part, mark=mark) for part in parts], mark)
 
@@ -98,7 +100,9 @@ def _contents(
         ],
         "rows": [
             {
-                "number": str(entry.row.journal_number or ""),
+                "number": str(entry.row.journal_number or "")
+                if entry.row.case_id == case.case_id
+                else "",
                 "name": names.get(entry.row.id, entry.row.title),
                 "date": show_date(entry.row.dated_on, texts.language, "short"),
                 "pages": sum(counts[part] for part in entry.parts),

@@ -53,14 +53,15 @@ from services.notify.privacy.personal_data import UNDER_WAY
 from services.notify.publishing.order_facts import follow_order
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
-for _notification in (
+_ALL: tuple[Notification[Any], ...] = (
     *NOTIFICATIONS,
     *COMPLETION_NOTIFICATIONS,
     *EFFECT_NOTIFICATIONS,
     *ORDER_NOTIFICATIONS,
     *REQUEST_NOTIFICATIONS,
     *OWNER_NOTIFICATIONS,
-):
+)
+for _notification in _ALL:
     _NOTIFICATIONS_BY_EVENT[_notification.event].append(_notification)
 SILENT_EVENTS = (
     completion.FileTakenBack,

@@ -13,6 +13,7 @@ field:
 decision:
   correct_words: For typos and other obvious errors. The applicant gets a new letter, marked as corrected, which replaces the first. The outcome and decision date do not change.
   correct_conditions: One condition per line, in the same order as before.
+  client_name: Name of the person or business that the decision concerns
   corrected_what: What was corrected?
   corrected_help: This appears in the letter to the applicant.
   appeal_anew: The correction changes the substance of the decision. The appeal period restarts.

@@ -16,7 +16,9 @@ timeline:
   release_hold: We released the hold
   end_permit: We ended the permit
   restore_permit: The ending of the permit is undone
-  appeal_reversal: The appeal is against a reversal. If it succeeds, the new decision must follow that.
+  appeal_reversal: The appeal is against a reversal
+  overturn_reversal: The appeal against the reversal has succeeded
+  effect_conditions: Conditions from another case have changed
   close_ended: The case is closed
   reopen_ended: The case is reopened
   effect_held: The work must wait for another case
@@ -37,6 +39,7 @@ field:
   orders_cancelled: The firm has ordered work that is not done. It will be cancelled.
   approval_is_lost: The applicant loses the approval until a new decision is made. Use this ground only if that does no harm, for example if the applicant asked for it.
   not_granted: The case has an exemption or revised plans that are not granted.
+  reversal_appealed: The reversal is appealed. If the appeal succeeds, this decision is set aside.
   case_held: The work in the case must wait for an exemption or revised plans.
   already_notified: The decision has already been sent to the applicant. Choose another ground.
   notice_missing: The applicant must be notified first. Use "Give notice of reversal", or choose why no notice is needed.
@@ -68,6 +71,7 @@ effects:
   is_released: The work need not wait for it.
   what_is_approved: What is approved
   acceptance_undone: Our answer to the notice no longer applies. Wait with the work until you get a new one.
+  built_without: The work is reported complete, but the exemption is not granted.
   read_decision: Read the decision
   ended_by_staff: "Ended on {day}:"
   after_refusal: The work waits until we have seen that the plans follow the rule. Send changed drawings if that is needed and not done, or write to us.
@@ -130,4 +134,5 @@ reversal:
   announced_staff: The applicant has notice of reversal, and may comment up to and including {day}.
   reversed: The decision was reversed on {day}.
   appeal: Appeal against the reversal
+  overturned: The appeal against the reversal has succeeded. The case will get a new decision in line with that.
   to_settle: An approver must reverse the decision or withdraw the notice.

@@ -13,6 +13,7 @@ field:
 decision:
   correct_words: For skrivefeil og andre åpenbare feil. Søkeren får et nytt brev som er merket som rettet og erstatter det første. Utfallet og datoen for vedtaket står.
   correct_conditions: Ett vilkår på hver linje, i samme rekkefølge som før.
+  client_name: Navnet på den vedtaket gjelder
   corrected_what: Hva er rettet?
   corrected_help: Står i brevet til søkeren.
   appeal_anew: Rettelsen endrer innholdet i vedtaket. Klagefristen begynner på nytt.

@@ -16,7 +16,9 @@ timeline:
   release_hold: Stansen ble opphevet av oss
   end_permit: Tillatelsen ble avsluttet av oss
   restore_permit: Avslutningen av tillatelsen er angret
-  appeal_reversal: Klagen gjelder en omgjøring. Fører den fram, må det nye vedtaket følge det.
+  appeal_reversal: Klagen gjelder en omgjøring
+  overturn_reversal: Klagen på omgjøringen har ført fram
+  effect_conditions: Vilkår fra en annen sak er endret
   close_ended: Saken er avsluttet
   reopen_ended: Saken er åpnet igjen
   effect_held: Arbeidet må vente på en annen sak
@@ -37,6 +39,7 @@ field:
   orders_cancelled: Foretaket har bestilt arbeid som ikke er utført. Det blir avlyst.
   approval_is_lost: Søkeren mister godkjenningen til det er gjort et nytt vedtak. Bruk denne grunnen bare når det ikke er til skade, for eksempel når søkeren selv har bedt om det.
   not_granted: Saken har en dispensasjon eller reviderte planer som ikke er innvilget.
+  reversal_appealed: Omgjøringen er påklaget. Fører klagen fram, blir dette vedtaket opphevet.
   case_held: Arbeidet i saken må vente på en dispensasjon eller reviderte planer.
   already_notified: Vedtaket er alt sendt til søkeren. Velg en annen grunn.
   notice_missing: Søkeren må varsles først. Bruk «Varsle om omgjøring», eller velg hvorfor varsel ikke trengs.
@@ -68,6 +71,7 @@ effects:
   is_released: Arbeidet trenger ikke vente på den.
   what_is_approved: Dette er godkjent
   acceptance_undone: Svaret vårt på meldingen gjelder ikke lenger. Vent med arbeidet til dere får et nytt.
+  built_without: Arbeidet er meldt ferdig, men dispensasjonen er ikke innvilget.
   read_decision: Les vedtaket
   ended_by_staff: "Avsluttet {day}:"
   after_refusal: Arbeidet venter til vi har sett at planene følger kravet. Send endrede tegninger hvis det trengs og ikke er gjort, eller skriv til oss.
@@ -130,4 +134,5 @@ reversal:
   announced_staff: Søkeren er varslet om omgjøring, og kan uttale seg til og med {day}.
   reversed: Vedtaket ble omgjort {day}.
   appeal: Klag på omgjøringen
+  overturned: Klagen på omgjøringen har ført fram. Saken får et nytt vedtak i samsvar med det.
   to_settle: En godkjenner må omgjøre vedtaket eller trekke varselet.

@@ -13,6 +13,7 @@ field:
 decision:
   correct_words: For skrivefeil og andre openberre feil. Søkjaren får eit nytt brev som er merkt som retta og erstattar det første. Utfallet og datoen for vedtaket står.
   correct_conditions: Eitt vilkår på kvar linje, i same rekkjefølgje som før.
+  client_name: Namnet på den vedtaket gjeld
   corrected_what: Kva er retta?
   corrected_help: Står i brevet til søkjaren.
   appeal_anew: Rettinga endrar innhaldet i vedtaket. Klagefristen byrjar på nytt.

@@ -16,7 +16,9 @@ timeline:
   release_hold: Stansen vart oppheva av oss
   end_permit: Løyvet vart avslutta av oss
   restore_permit: Avsluttinga av løyvet er angra
-  appeal_reversal: Klaga gjeld ei omgjering. Fører ho fram, må det nye vedtaket følgje det.
+  appeal_reversal: Klaga gjeld ei omgjering
+  overturn_reversal: Klaga på omgjeringa har ført fram
+  effect_conditions: Vilkår frå ei anna sak er endra
   close_ended: Saka er avslutta
   reopen_ended: Saka er opna igjen
   effect_held: Arbeidet må vente på ei anna sak
@@ -37,6 +39,7 @@ field:
   orders_cancelled: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst.
   approval_is_lost: Søkjaren mistar godkjenninga til det er gjort eit nytt vedtak. Bruk denne grunnen berre når det ikkje er til skade, til dømes når søkjaren sjølv har bede om det.
   not_granted: Saka har ein dispensasjon eller reviderte planar som ikkje er innvilga.
+  reversal_appealed: Omgjeringa er påklaga. Fører klaga fram, blir dette vedtaket oppheva.
   case_held: Arbeidet i saka må vente på ein dispensasjon eller reviderte planar.
   already_notified: Vedtaket er alt sendt til søkjaren. Vel ein annan grunn.
   notice_missing: Søkjaren må varslast først. Bruk «Varsle om omgjering», eller vel kvifor varsel ikkje trengst.
@@ -68,6 +71,7 @@ effects:
   is_released: Arbeidet treng ikkje vente på ho.
   what_is_approved: Dette er godkjent
   acceptance_undone: Svaret vårt på meldinga gjeld ikkje lenger. Vent med arbeidet til de får eit nytt.
+  built_without: Arbeidet er meldt ferdig, men dispensasjonen er ikkje innvilga.
   read_decision: Les vedtaket
   ended_by_staff: "Avslutta {day}:"
   after_refusal: Arbeidet ventar til vi har sett at planane følgjer kravet. Send endra teikningar om det trengst og ikkje er gjort, eller skriv til oss.
@@ -130,4 +134,5 @@ reversal:
   announced_staff: Søkjaren er varsla om omgjering, og kan uttale seg til og med {day}.
   reversed: Vedtaket vart gjort om {day}.
   appeal: Klag på omgjeringa
+  overturned: Klaga på omgjeringa har ført fram. Saka får eit nytt vedtak i samsvar med det.
   to_settle: Ein godkjennar må gjere om vedtaket eller trekkje varselet.

@@ -1,5 +1,6 @@
 bundle:
   mark: RESTRICTED
+  replaced: REPLACED
   untitled: Restricted document
   omitted: Omitted documents
   omitted_lead: These documents are restricted and have been omitted. Each line shows the number, date, title and legal basis.

@@ -1,5 +1,6 @@
 bundle:
   mark: SKJERMET
+  replaced: ERSTATTET
   untitled: Skjermet dokument
   omitted: Utelatte dokumenter
   omitted_lead: Disse dokumentene er skjermet og derfor ikke med. Hver linje viser nummer, dato, tittel og hjemmel.

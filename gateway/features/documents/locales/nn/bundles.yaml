@@ -1,5 +1,6 @@
 bundle:
   mark: SKJERMA
+  replaced: ERSTATTA
   untitled: Skjerma dokument
   omitted: Utelatne dokument
   omitted_lead: Desse dokumenta er skjerma og difor ikkje med. Kvar linje viser nummer, dato, tittel og heimel.

@@ -42,9 +42,10 @@ fees:
   withdrawn: Withdrawn during handling
   credit: Credit
   credited: Credited
-  correct: Correct the amount
+  correct: Correct the line
   correct_confirm: Charge again
   right_amount: Right amount without VAT
+  to_applicant: Charge whoever has the case now
   waive: Waive
   waive_confirm: Credit the fee
   reason: Reason

@@ -42,9 +42,10 @@ fees:
   withdrawn: Trukket under behandling
   credit: Kreditering
   credited: Kreditert
-  correct: Rett beløpet
+  correct: Rett linjen
   correct_confirm: Fakturer på nytt
   right_amount: Riktig beløp uten mva.
+  to_applicant: Fakturer den som har saken nå
   waive: Frafall
   waive_confirm: Krediter gebyret
   reason: Begrunnelse

@@ -42,9 +42,10 @@ fees:
   withdrawn: Trekt under behandling
   credit: Kreditering
   credited: Kreditert
-  correct: Rett beløpet
+  correct: Rett linja
   correct_confirm: Fakturer på nytt
   right_amount: Rett beløp utan mva.
+  to_applicant: Fakturer den som har saka no
   waive: Fråfall
   waive_confirm: Krediter gebyret
   reason: Grunngjeving

@@ -49,6 +49,7 @@ by_post:
     announce_reversal: "We are considering reversing the decision in the case (Public Administration Act § 35). You may comment by {day}. The reason is:"
     drop_reversal: "We withdraw the notice of reversal, and the decision stands. The reason is:"
     reverse_decision: "We set the decision aside, and will decide the case again. If work was approved, it must wait for the new decision. The reason is:"
+    overturn_reversal: The appeal against the reversal has succeeded, and the case will get a new decision in line with that.
     release_hold: "The work need not wait for the other case. It may be done as approved in this one. The reason is:"
     end_permit: "The permit has ended, and you need no longer report on it. The reason is:"
     restore_permit: "The permit was ended by mistake. It applies again, with the same obligations. The reason is:"

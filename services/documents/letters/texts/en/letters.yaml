@@ -110,7 +110,7 @@ decision:
   duty: "{duty}. Due by {day}."
   recurring_duty: "{duty}. Due by {day}, and then every {months} months."
   document_optional: "If applicable: {items}"
-  fee: The listed fee for the case is NOK {amount}, including any VAT. It is charged only once for the case.
+  fee: The fee for the case is NOK {amount}, including any VAT. It is charged only once for the case.
 appeal:
   filename: Referral of appeal
   title: Appeal referred for decision
@@ -230,6 +230,7 @@ contents:
   shielded: "RESTRICTED: {basis}"
   untitled: "Restricted document"
   omitted: omitted
+  replaced: Replaced by a newer version
   apart: "separate file"
 advance_notice:
   filename: Advance notice

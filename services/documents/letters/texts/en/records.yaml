@@ -59,6 +59,7 @@ record:
     announce_reversal: Advance notice of the reversal of a decision
     drop_reversal: The notice of reversal is withdrawn
     reverse_decision: Reversal of a decision
+    overturn_reversal: The appeal against the reversal has succeeded
     release_hold: The hold on the work is released
     end_permit: The permit has ended
     restore_permit: The permit applies again

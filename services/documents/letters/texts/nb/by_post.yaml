@@ -49,6 +49,7 @@ by_post:
     announce_reversal: "Vi vurderer å omgjøre vedtaket i saken (forvaltningsloven § 35). Dere kan uttale dere innen {day}. Grunnen er:"
     drop_reversal: "Vi trekker varselet om omgjøring, og vedtaket står ved lag. Grunnen er:"
     reverse_decision: "Vi opphever vedtaket i saken, og behandler den på nytt. Var arbeid godkjent, må det vente til dere får et nytt vedtak. Grunnen er:"
+    overturn_reversal: Klagen på omgjøringen har ført fram, og saken får et nytt vedtak i samsvar med det.
     release_hold: "Arbeidet trenger ikke vente på den andre saken. Det kan utføres slik det er godkjent i denne. Grunnen er:"
     end_permit: "Tillatelsen er avsluttet, og dere skal ikke lenger rapportere om den. Grunnen er:"
     restore_permit: "Tillatelsen ble avsluttet ved en feil. Den gjelder igjen, med de samme pliktene. Grunnen er:"

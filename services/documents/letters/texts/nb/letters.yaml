@@ -110,7 +110,7 @@ decision:
   duty: "{duty}. Fristen er {day}."
   recurring_duty: "{duty}. Fristen er {day}, og deretter hver {months}. måned."
   document_optional: "Hvis det er aktuelt: {items}"
-  fee: Gebyret for saken er {amount} kr etter prislisten, medregnet eventuell mva. Det kreves bare én gang i saken.
+  fee: Gebyret for saken er {amount} kr, medregnet eventuell mva. Det kreves bare én gang i saken.
 appeal:
   filename: Oversendelse av klage
   title: Oversendelse av klage til avgjørelse
@@ -230,6 +230,7 @@ contents:
   shielded: "SKJERMET: {basis}"
   untitled: "Skjermet dokument"
   omitted: "utelatt"
+  replaced: Erstattet av en nyere versjon
   apart: "egen fil"
 advance_notice:
   filename: Forhåndsvarsel

@@ -59,6 +59,7 @@ record:
     announce_reversal: Forhåndsvarsel om omgjøring av vedtak
     drop_reversal: Varselet om omgjøring er trukket
     reverse_decision: Omgjøring av vedtak
+    overturn_reversal: Klagen på omgjøringen har ført fram
     release_hold: Stansen i arbeidet er opphevet
     end_permit: Tillatelsen er avsluttet
     restore_permit: Tillatelsen gjelder igjen

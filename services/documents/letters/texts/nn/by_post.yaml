@@ -49,6 +49,7 @@ by_post:
     announce_reversal: "Vi vurderer å gjere om vedtaket i saka (forvaltningslova § 35). De kan uttale dykk innan {day}. Grunnen er:"
     drop_reversal: "Vi trekkjer varselet om omgjering, og vedtaket står ved lag. Grunnen er:"
     reverse_decision: "Vi opphevar vedtaket i saka, og behandlar ho på nytt. Var arbeid godkjent, må det vente til de får eit nytt vedtak. Grunnen er:"
+    overturn_reversal: Klaga på omgjeringa har ført fram, og saka får eit nytt vedtak i samsvar med det.
     release_hold: "Arbeidet treng ikkje vente på den andre saka. Det kan utførast slik det er godkjent i denne. Grunnen er:"
     end_permit: "Løyvet er avslutta, og de skal ikkje lenger rapportere om det. Grunnen er:"
     restore_permit: "Løyvet vart avslutta ved ein feil. Det gjeld igjen, med dei same pliktene. Grunnen er:"

@@ -110,7 +110,7 @@ decision:
   duty: "{duty}. Fristen er {day}."
   recurring_duty: "{duty}. Fristen er {day}, og deretter kvar {months}. månad."
   document_optional: "Om det er aktuelt: {items}"
-  fee: Gebyret for saka er {amount} kr etter prislista, medrekna eventuell mva. Det blir kravd berre éin gong i saka.
+  fee: Gebyret for saka er {amount} kr, medrekna eventuell mva. Det blir kravd berre éin gong i saka.
 appeal:
   filename: Oversending av klage
   title: Oversending av klage til avgjerd
@@ -230,6 +230,7 @@ contents:
   shielded: "SKJERMA: {basis}"
   untitled: "Skjerma dokument"
   omitted: "utelate"
+  replaced: Erstatta av ein nyare versjon
   apart: "eiga fil"
 advance_notice:
   filename: Førehandsvarsel

@@ -59,6 +59,7 @@ record:
     announce_reversal: Førehandsvarsel om omgjering av vedtak
     drop_reversal: Varselet om omgjering er trekt
     reverse_decision: Omgjering av vedtak
+    overturn_reversal: Klaga på omgjeringa har ført fram
     release_hold: Stansen i arbeidet er oppheva
     end_permit: Løyvet er avslutta
     restore_permit: Løyvet gjeld igjen

@@ -3,6 +3,7 @@ effect:
     held: the work must wait
     released: the hold is released
     drawings: other drawings apply
+    conditions: the conditions have changed
     replaced: the permit is replaced
     ended: the permit has ended
     restored: the permit applies again
@@ -10,6 +11,7 @@ effect:
     held: The work must wait until we notify you. You cannot report the start or order work, but water that is shut off is turned on as usual.
     released: The work need no longer wait. It must follow the decision and the drawings at the top of the case.
     drawings: The approved plans have changed. Use only the drawings at the top of the case.
+    conditions: The conditions of an exemption or revised plans are new or changed. They are at the top of the case.
     replaced: The permit is replaced by a new one. You need no longer report in this case.
     ended: The permit has ended, and no longer allows use or work. The case lists any obligations that remain.
     restored: The permit applies again, with the same obligations and deadlines as before.

@@ -3,6 +3,7 @@ effect:
     held: arbeidet må vente
     released: stansen er opphevet
     drawings: andre tegninger gjelder
+    conditions: vilkårene er endret
     replaced: tillatelsen er erstattet
     ended: tillatelsen er avsluttet
     restored: tillatelsen gjelder igjen
@@ -10,6 +11,7 @@ effect:
     held: Arbeidet må vente til dere får beskjed fra oss. Dere kan ikke melde oppstart eller bestille arbeid, men stengt vann settes på som vanlig.
     released: Arbeidet trenger ikke vente lenger. Det skal følge vedtaket og tegningene som står øverst på saken.
     drawings: Det er endret hvilke planer som er godkjent. Bruk bare tegningene som står øverst på saken.
+    conditions: Vilkårene for en dispensasjon eller reviderte planer er nye eller endret. De står øverst på saken.
     replaced: Tillatelsen er erstattet av en ny. Dere skal ikke lenger rapportere i denne saken.
     ended: Tillatelsen er avsluttet, og gir ikke lenger rett til bruk eller arbeid. Plikter som fortsatt gjelder, står i saken.
     restored: Tillatelsen gjelder igjen, med de samme pliktene og fristene som før.

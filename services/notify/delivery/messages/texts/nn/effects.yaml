@@ -3,6 +3,7 @@ effect:
     held: arbeidet må vente
     released: stansen er oppheva
     drawings: andre teikningar gjeld
+    conditions: vilkåra er endra
     replaced: løyvet er erstatta
     ended: løyvet er avslutta
     restored: løyvet gjeld igjen
@@ -10,6 +11,7 @@ effect:
     held: Arbeidet må vente til de får beskjed frå oss. De kan ikkje melde oppstart eller bestille arbeid, men stengt vatn blir sett på som vanleg.
     released: Arbeidet treng ikkje vente lenger. Det skal følgje vedtaket og teikningane som står øvst på saka.
     drawings: Det er endra kva planar som er godkjende. Bruk berre teikningane som står øvst på saka.
+    conditions: Vilkåra for ein dispensasjon eller reviderte planar er nye eller endra. Dei står øvst på saka.
     replaced: Løyvet er erstatta av eit nytt. De skal ikkje lenger rapportere i denne saka.
     ended: Løyvet er avslutta, og gir ikkje lenger rett til bruk eller arbeid. Plikter som framleis gjeld, står i saka.
     restored: Løyvet gjeld igjen, med dei same pliktene og fristane som før.

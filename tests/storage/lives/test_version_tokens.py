@@ -39,7 +39,8 @@ STAFF_ROLES = frozenset({"caseworker", "approver", "zone_operator", "duty_office
 REPORT = {"place": {"address": "Storgata 1"}, "description": "Vann i gata", "severity": 2}
 NOTICE = {"kind": "acute_closure", "area": "Storgata"}
 VALUES = {
-    **dict.fromkeys(("until", "due_on", "repair_by"), DAYS[2]),
+    **dict.fromkeys(("until", "due_on", "repair_by", "respond_by"), DAYS[2]),
+    "ground": "invalid",
     "missing": [{"text": "Kart"}],
     "outcome": "approved",
     "item_ids": ["1"],

@@ -112,6 +112,7 @@ class Life:
         self.do(who, SendOwnerLink(**self.on, email=email))
         if email != self.model.owner_contact:
             self.model.owner_contact, self.model.revoked_links = email, len(self.links()) - 1
+            self.model.is_chosen_by_staff = who == "staff"
 
     def answer_as_owner(self, confirms):
         texts = [] if confirms else [self.model.write("objection", "owner")]
@@ -154,7 +155,8 @@ class Life:
         self.do(firm, SupplementCase(**self.on, answers=[answer]), reply, value)
         model.answers[field] = value
         objectors = [each.recipient for each in model.owner_answers if each.objection]
-        if field == "owner_name" and model.owner_contact not in objectors:
+        is_kept = model.is_chosen_by_staff or model.owner_contact in objectors
+        if field == "owner_name" and not is_kept:
             model.owner_contact = ""
         self._ask_owner_again()
         self.do("staff", AcceptSupplement(**self.on))

@@ -64,6 +64,7 @@ class Model:
     """The reasons for a reversal and for its advance notice, which the owner reads."""
     is_disposed: bool = False
     owner_contact: str = ""
+    is_chosen_by_staff: bool = False
     owner_answers: list[OwnerAnswer] = field(default_factory=list)
     asked_about: tuple | None = None
     """The `subject` that the owner's working links were sent for."""

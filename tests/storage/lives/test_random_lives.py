@@ -46,6 +46,7 @@ def possible_steps(life, focus):
     repairs = [x for x in life.others.orders if x not in life.others.revoked]
     open_repairs = [x for x in repairs if x not in life.others.replies.values()]
     project, is_decided = life.project, status in ("refused", "approved_with_conditions")
+    is_reconsidered = bool(case.decision and case.decision.reversal)
     kinds_sent = ["DISP", "REV"] if is_approved else ["DISP"]
     steps = {
         "project.send": (focus * is_running * (model.applicant == "a"), kinds_sent),
@@ -106,7 +107,7 @@ def possible_steps(life, focus):
         "lose_phone": (0.5 * (not model.locked_out),),
         "erase": (0.5 * (not model.locked_out),),
         "end": (0.5 * (is_handled or is_approved),),
-        "dispose": (3 * (not is_running and not project.followers),),
+        "dispose": (3 * (not is_running and not project.followers and not is_reconsidered),),
     }
     return {name: step for name, step in steps.items() if all(step)}
 
@@ -122,7 +123,7 @@ class Lives(RuleBasedStateMachine):
     def begin(self, seed):
         self.life, self.dice = Life(self.reader.town), Random(seed + SEED)
         self.counts["lives"] += 1
-        self.focus = 25 if self.counts["lives"] % 2 == 0 else 0.5  # on related cases
+        self.focus = self.dice.choice((25, 0.5))  # on related cases
         if self.focus > 1 and self.dice.random() < 0.8:
             self.life.approve()
 

@@ -56,6 +56,7 @@ SITE_SETTINGS = (
     "NOTICE_LISTS",
     "TEST_ALARMS",
     "WEBHOOK_TARGETS",
+    "NEW_FORVALTNINGSLOV_FROM",
     *FIKS_IO,
     *KUBERNETES,
 )
@@ -81,6 +82,7 @@ OPTIONAL = {
     "SMTP_CONNECTIONS": "3",
     "MAIL_OAUTH": "{}",
     "MAIL_CA": "",
+    "NEW_FORVALTNINGSLOV_FROM": "",
     "ALARMS_SMTP": "{}",
     "ANSATTPORTEN": "[]",
     **dict.fromkeys(FIKS_IO, ""),
@@ -92,6 +94,7 @@ MAY_BE_EMPTY = (
     "SMTP_USER",
     "SMTP_PASSWORD",
     "MAIL_CA",
+    "NEW_FORVALTNINGSLOV_FROM",
     "LIFELINE_PHONES",
     *TWILIO,
     *FIKS_IO,

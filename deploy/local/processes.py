@@ -19,6 +19,7 @@ COMMON_SETTINGS = (
     "METRICS_PORT",
     "METRICS_HOST",
     "TELEPHONY",
+    "NEW_FORVALTNINGSLOV_FROM",
 )
 
 # Public keys for verifying service tokens and for encrypting secrets sent to notify.

@@ -13,7 +13,13 @@ from deploy.local.rabbitmq_server import amqp_uri
 # The only environment variables that child processes inherit, besides tracing's and Fiks IO's.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 # Settings that the environment may replace, in the processes that have them.
-OVERRIDABLE = ("ARCHIVE", "WEBHOOK_TARGETS", "TELEPHONY", "TRUSTED_PROXIES")
+OVERRIDABLE = (
+    "ARCHIVE",
+    "WEBHOOK_TARGETS",
+    "TELEPHONY",
+    "TRUSTED_PROXIES",
+    "NEW_FORVALTNINGSLOV_FROM",
+)
 
 INTERNAL_PORTS = (
     "postgres",
@@ -77,6 +83,7 @@ VALUES = {
     "WEBHOOK_TARGETS": '{{"firms": ["http://127.0.0.1:{sandbox_port}"], '
     '"utility": ["http://127.0.0.1:{sandbox_port}"]}}',
     "TELEPHONY": "sms_and_calls",
+    "NEW_FORVALTNINGSLOV_FROM": "",
     "TWILIO_BASE_URL": "http://127.0.0.1:{sandbox_port}",
     "TWILIO_ACCOUNT_SID": "{twilio_sid}",
     "TWILIO_AUTH_TOKEN": "{twilio_token}",

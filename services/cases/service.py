@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from services.cases.case import plugins
 from services.cases.case_types import startup
+from services.cases.completion import chasing
 from services.cases.completion import sweeps as completion_sweeps
 from services.cases.contract.operations.housekeeping import (
     Canary,
@@ -35,6 +36,7 @@ from services.cases.map_layers import sweeps as map_layers_sweeps
 from services.cases.messages import sweeps as messages_sweeps
 from services.cases.meters.plugin import Meters
 from services.cases.opinions import sweeps as opinions_sweeps
+from services.cases.orders import sweeps as orders_sweeps
 from services.cases.owners.plugin import Owners
 from services.cases.repair_orders import sweeps as repair_orders_sweeps
 from services.cases.repair_orders.plugin import RepairOrders
@@ -154,6 +156,8 @@ class CasesService:
     notify_stand_ins = sweep(decisions_sweeps.notify_stand_ins, every=60)
     remind_of_letters = sweep(deficiencies_sweeps.remind_of_letters, every=60)
     remind_of_documentation = sweep(completion_sweeps.remind_of_documentation, every=60)
+    chase_work = sweep(chasing.chase_work, every=600, pace=1)
+    remind_of_orders = sweep(orders_sweeps.remind_of_orders, every=60)
     remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
     remind_of_opinions = sweep(opinions_sweeps.remind_of_opinions, every=60)
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)

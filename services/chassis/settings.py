@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import date
 from functools import lru_cache
-from typing import Literal
+from typing import Annotated, Literal
 
+from pydantic import BeforeValidator
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from services.chassis.messages.modules import Telephony
@@ -49,6 +51,10 @@ class ProcessSettings(BaseSettings):
     """What the site's telephone providers offer: `sms_and_calls`, `sms` or `none`. In production
     it is derived from `site.env`. The duty centre needs calls. Without SMS, a user who needs a
     second factor sets up an authenticator app.
+    """
+    new_forvaltningslov_from: Annotated[date | None, BeforeValidator(lambda x: x or None)] = None
+    """The day on which forvaltningsloven of 2025 enters into force, such as `2028-01-01`. From then
+    on, letters and pages cite its sections. Empty means that they cite the act of 1967.
     """
     workers: int = 16
     """RPC calls that one service process handles concurrently."""

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from services.chassis.i18n.catalogue import has_stray_brace, placeholders
+from services.chassis.i18n.citations import renumber
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.wording import EditableText, TextRole
 from services.chassis.text import clean_line, clean_text
@@ -26,7 +27,7 @@ MAX_LENGTHS: Mapping[TextRole, int] = {
 MULTILINE: frozenset[TextRole] = frozenset({"sms", "body", "paragraph"})
 MIN_STATUTORY_WORDS = 4
 _JOINED_LINK = re.compile(r"\w\{link\}|\{link\}\S")
-_CITATION = re.compile(r"(?:§|sections?) ?(\d{1,3})(?: (?:og|and) (\d{1,3}))?")
+_CITATION = re.compile(r"(?:§|sections?) ?(\d{1,3})(?: (?:og|and|til|to) (\d{1,3}))?")
 _NUMBER = re.compile(r"\d+")
 
 
@@ -79,7 +80,11 @@ def usable(editable: Sequence[EditableText], stored: object) -> dict[str, str]:
     return {
         each.name: text
         for each in editable
-        if isinstance(text := stored.get(each.name), str) and find_error(each, text) is None
+        if isinstance(own := stored.get(each.name), str)
+        and find_error(
+            each, text := renumber(own, each.default) if _sections(each.default) else own
+        )
+        is None
     }
 
 

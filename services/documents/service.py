@@ -20,6 +20,7 @@ from services.cases.contract.events.decisions import (
     DecisionRecorded,
     ProposalDeclined,
     ProposalTakenBack,
+    ReversalHandled,
     StatementGiven,
 )
 from services.cases.contract.events.deficiencies import (
@@ -49,6 +50,7 @@ from services.cases.contract.events.journal import OpinionRecorded
 from services.cases.contract.events.life import (
     CaseAssigned,
     CaseCreated,
+    PersonNotified,
     RegistrationCorrected,
 )
 from services.cases.contract.events.meters import MeterWorkReported
@@ -71,6 +73,7 @@ from services.cases.contract.events.waiting import (
     InterimAnswerGiven,
     LapseWarned,
     LetterReminded,
+    WorkReminded,
     WorkStarted,
 )
 from services.chassis import housekeeping
@@ -78,6 +81,7 @@ from services.chassis.db import misuse
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, sweep
 from services.chassis.transport.batches import expose_batch
 from services.documents.access_requests import journal as access_journal
+from services.documents.access_requests import reminders as access_reminders
 from services.documents.as_built import reactions as as_built_reactions
 from services.documents.contract.operations import (
     Canary,
@@ -166,6 +170,7 @@ class DocumentsService:
         TimeRequested,
         TimeRequestSettled,
         MeterWorkReported,
+        ReversalHandled,
         # These matter only when staff register them, or when the applicant is a person.
         DocumentationDelivered,
         DocumentationReminded,
@@ -173,12 +178,14 @@ class DocumentsService:
         ItemChecked,
         LapseWarned,
         LetterReminded,
+        PersonNotified,
         RegistrationCorrected,
+        WorkReminded,
         WorkStarted,
     )
     on_case_transferred = listen(cases.on_case_transferred)
     on_case_affected = listen(cases.on_case_affected)
-    on_reversal_handled = listen(cases.on_reversal_handled)
+    on_receipt_reissued = listen(cases.on_receipt_reissued)
     on_case_withdrawn = listen(cases.on_case_withdrawn)
     on_files_sent = listen(
         cases.on_files_sent,
@@ -236,5 +243,6 @@ class DocumentsService:
     order_disposals = sweep(retention_sweeps.order_disposals, every=3600, pace=5)
     apply_inherited_shieldings = sweep(journal_sweeps.apply_inherited_shieldings, every=60)
     journal_access_requests = sweep(access_journal.journal_access_requests, every=600, pace=1)
+    remind_of_access_requests = sweep(access_reminders.remind_of_access_requests, every=600)
     lift_ended_shieldings = sweep(journal_sweeps.lift_ended_shieldings, every=30)
     remind_of_unopened_decisions = sweep(opening.remind_of_unopened_decisions, every=600)

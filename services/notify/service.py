@@ -120,6 +120,7 @@ class NotifyService:
     on_freeze_changed = listen(freezes.on_freeze_changed)
     on_exemption_granted = listen(freezes.on_exemption_granted)
 
+    on_access_request_due = listen(documents.on_access_request_due)
     on_document_published = listen(documents.on_document_published)
     on_document_rejected = listen(documents.on_document_rejected)
     on_document_withdrawn = listen(documents.on_document_withdrawn)

@@ -83,7 +83,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "survey.system.": "ends with a family of coordinate systems",
     },
     "services/documents": {
-        "reversal.": "ends with a step, a ground or an exception from advance notice",
+        "formal.": "ends with a step, a ground or an exception from advance notice",
         "by_post.": "replaces the text of the same key in a letter that is printed",
         "decision.meaning.": "ends with what the approval means",
         "access.appeal.": "ends with whether the requester is a party",

@@ -105,6 +105,7 @@ from services.documents.contract.as_built import (
     SurveyFileProblem,
 )
 from services.documents.contract.journals import JournalView
+from services.documents.contract.posting import Overtaken
 from services.documents.contract.stored_files import FileFault
 from services.documents.contract.surveys import SurveyFaultCode, SurveyObject
 from services.documents.contract.types import (
@@ -181,6 +182,8 @@ NOTED = frozenset(
         "invite_party",
         "link_appeal",
         "notify_of_appeal",
+        "notify_of_transfer",
+        "reissue_letter",
         "notify_of_withdrawn_appeal",
         "order_route",
         "post_letter",
@@ -237,6 +240,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "owner.state.": frozenset(get_args(OwnerState)),
     "register_case.channels.": frozenset(get_args(StaffChannel)),
     "from_applicant.action.": frozenset(REQUESTS),
+    "posting.overtaken.": frozenset(get_args(Overtaken)),
     "posting.state.": frozenset(get_args(Posting)),
     "owner.next.": frozenset(get_args(OwnerOutcome)),
     "owner.answered.": frozenset({"confirmed", "signed", "objected"}),

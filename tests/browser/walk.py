@@ -167,6 +167,7 @@ FIRM = (
     "/saker/{case}/mer-tid",
     "/foresporsler",
     "/foresporsler/overta",
+    "/gebyrer",
     "/plikter",
     "/saker/{built}/plikter/{duty}",
 )

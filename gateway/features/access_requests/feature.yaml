@@ -2,6 +2,8 @@ menu:
   - href: /innsyn
     label: access.title
     position: 90
+    count: access_requests
+    counted_for: [archivist]
     daily: [archivist]
     occasional: [caseworker, approver, auditor]
 chapters:

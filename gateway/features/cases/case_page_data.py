@@ -68,6 +68,7 @@ class CasePageData:
             ),
             "is_completed_before_decision": self._is_completed_before_decision,
             "sent_later": self._sent_later,
+            "is_handled": self.case.status in HANDLED,
             "is_set_aside": self._is_set_aside,
             "own_followers": self._own_followers,
             "names_no_permit": self._names_no_permit,

@@ -12,7 +12,7 @@ from fastapi import Response
 
 from gateway.platform.formats.spreadsheet import BOM, MEDIA_TYPE, escape_formula
 from gateway.platform.session import Caller
-from services.cases.contract.operations.fees import MAX_LINES, GetInvoiceBasis
+from services.cases.contract.operations.fees import MAX_LINES, GetInvoiceBasis, ListOwnInvoiceLines
 from services.cases.contract.types.fees import InvoiceLine
 
 TEXTS = (
@@ -22,15 +22,18 @@ TEXTS = (
 NUMBERS = ("amount", "vat_percent", "vat", "total")
 
 
-async def export(caller: Caller, since: date | None, until: date | None) -> Response:
+async def export(
+    caller: Caller,
+    since: date | None,
+    until: date | None,
+    query: type[GetInvoiceBasis | ListOwnInvoiceLines] = GetInvoiceBasis,
+) -> Response:
     """Return all of a period's lines as a file. Fails as a whole, never with a partial file."""
-    basis = await caller.call(GetInvoiceBasis(since=since, until=until, limit=MAX_LINES))
+    basis = await caller.call(query(since=since, until=until, limit=MAX_LINES))
     lines = list(basis.items)
     while basis.next:
         basis = await caller.call(
-            GetInvoiceBasis(
-                since=basis.since, until=basis.until, cursor=basis.next, limit=MAX_LINES
-            )
+            query(since=basis.since, until=basis.until, cursor=basis.next, limit=MAX_LINES)
         )
         lines += basis.items
     filename = f"fakturagrunnlag-{basis.since}-{basis.until}.csv"

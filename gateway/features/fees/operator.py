@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from decimal import Decimal
-from typing import Annotated, Any
+from typing import Annotated
 from urllib.parse import urlencode
 
 from fastapi import Request, Response
 
-from gateway.platform.rpc import RemoteRefusal
+from gateway.features.fees.lines_page import chosen_period, show_lines
 from gateway.platform.session import Caller, access_to
-from gateway.ui.forms import PostedForm, on_refusal, problem_for, read_form, submit, validate
+from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import modules_off, page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.fees import (
@@ -64,23 +64,8 @@ async def remove_price(request: Request, caller: Administrator, price_id: str) -
 
 @router.get("/fakturagrunnlag")
 async def show_invoice_basis(request: Request, caller: Reader) -> Response:
-    """Show a period's lines. An invalid period is explained above those of this month."""
-    chosen = _chosen(request)
-    refused: dict[str, Any] = {}
-    try:
-        basis = await caller.call(validate(GetInvoiceBasis, chosen))
-    except (InvalidRequest, RemoteRefusal) as failure:
-        refused = {"problem": problem_for(caller, failure), "typed": chosen}
-        basis = await caller.call(GetInvoiceBasis())
-    return await page(
-        request,
-        caller,
-        "operator/invoice_basis.html",
-        basis=basis,
-        period=urlencode({"since": basis.since, "until": basis.until}),
-        query=urlencode(chosen),
-        **refused,
-    )
+    """Show the utility's lines of a period."""
+    return await show_lines(request, caller, GetInvoiceBasis, "operator/invoice_basis.html")
 
 
 @router.post("/fakturagrunnlag/{line_id}/frafall")
@@ -89,7 +74,7 @@ async def waive_line(request: Request, caller: Administrator, line_id: str) -> R
     """Waive a charge, and return to the same page of the period."""
     reason = (await read_form(request)).text("reason")
     await submit(request, caller, WaiveInvoiceLine, line_id=line_id, reason=reason)
-    return redirect(f"/fakturagrunnlag?{urlencode(_chosen(request))}")
+    return redirect(f"/fakturagrunnlag?{urlencode(chosen_period(request))}")
 
 
 @router.post("/fakturagrunnlag/{line_id}/rett")
@@ -100,12 +85,7 @@ async def correct_line(request: Request, caller: Administrator, line_id: str) ->
     values = {"amount_ore": _in_ore(form), "reason": form.text("reason")}
     values["to_applicant"] = form.text("to_applicant") == "yes"
     await submit(request, caller, CorrectInvoiceLine, line_id=line_id, **values)
-    return redirect(f"/fakturagrunnlag?{urlencode(_chosen(request))}")
-
-
-def _chosen(request: Request) -> dict[str, str]:
-    names = ("since", "until", "cursor")
-    return {name: value for name in names if (value := request.query_params.get(name))}
+    return redirect(f"/fakturagrunnlag?{urlencode(chosen_period(request))}")
 
 
 def _in_ore(form: PostedForm) -> int:

@@ -8,6 +8,7 @@ from services.cases.contract.operations.staff_cases import (
     LinkAppeal,
     ListUnlinkedAppeals,
     RegisterCase,
+    ReissueLetter,
 )
 from services.documents.contract.operations.posting import ListLettersToPost, RecordPosting
 
@@ -19,3 +20,4 @@ router.forward("GET", "/operator/unlinked-appeals", ListUnlinkedAppeals)
 router.forward("POST", "/operator/unlinked-appeals/{case_id}/link", LinkAppeal)
 router.forward("GET", "/operator/letters-to-post", ListLettersToPost)
 router.forward("POST", "/operator/letters-to-post/posting", RecordPosting, 204)
+router.forward("POST", "/operator/cases/{case_id}/reissue-letter", ReissueLetter)

@@ -16,6 +16,7 @@ from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.operations.queue import GetQueueCounts
 from services.cases.contract.readers import OPINION_GIVERS
 from services.documents.contract.operations import ListJournal
+from services.documents.contract.operations.posting import CountWaitingDocuments
 from services.identity.contract.operations.firms import ListFirms
 from services.notify.contract.operations.incidents import ListIncidents
 from services.notify.contract.operations.issues import ListIssues
@@ -37,6 +38,7 @@ class MenuCounts(BaseModel):
     incidents: int | None = None
     firms: int | None = None
     journal: int | None = None
+    access_requests: int | None = None
     problem_reports: int | None = None
 
 
@@ -70,6 +72,10 @@ async def _journal(caller: Caller) -> Counts:
     return {"journal": len(found.items)}
 
 
+async def _access_requests(caller: Caller) -> Counts:
+    return {"access_requests": (await caller.call(CountWaitingDocuments())).access_requests}
+
+
 async def _problem_reports(caller: Caller) -> Counts:
     found = await caller.call(ListIssues(limit=MAX_COUNT))
     return {"problem_reports": sum(each.state == "new" for each in found.items)}
@@ -82,6 +88,7 @@ _SOURCES: tuple[tuple[Callable[[Caller], Awaitable[Counts]], tuple[str, ...]], .
     (_incidents, ("duty_officer", "administrator")),
     (_firms, ("firm_registrar",)),
     (_journal, ("archivist",)),
+    (_access_requests, ("archivist",)),
     (_problem_reports, ("administrator",)),
 )
 

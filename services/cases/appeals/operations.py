@@ -10,6 +10,7 @@ from services.cases.contract.events.appeals import AppealPrepared
 from services.cases.contract.operations.appeals import (
     AdmitAppeal,
     AppealDecision,
+    ConfirmTimely,
     OverturnDecision,
     PrepareAppeal,
     PreviewAppealLetter,
@@ -19,8 +20,10 @@ from services.cases.contract.operations.appeals import (
     WithdrawAppeal,
 )
 from services.cases.contract.types.case import CaseView
+from services.cases.domain.deadlines import local_day
 from services.cases.store import documents
 from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
 
 
 def appeal_decision(request: AppealDecision, work: Work) -> CaseView:
@@ -31,8 +34,12 @@ def appeal_decision(request: AppealDecision, work: Work) -> CaseView:
     case = on_behalf.load(work, request)
     case.ensure_open("appeal")
     on_behalf.ensure_received_after(case, case.row.decided_at, "received_before_decision")
+    if day := request.posted_on:
+        decided_on = local_day(case.row.decided_at or work.now)
+        if not (case.registered and decided_on <= day <= case.registered.received_on):
+            raise InvalidRequest(errors=[FieldError(field="posted_on", code="posted_on_range")])
     documents.mark_submitted(work, request.case_id, request.document_ids)
-    start_appeal(case, request.text, request.document_ids)
+    start_appeal(case, request.text, request.document_ids, posted_on=request.posted_on)
     return case.view()
 
 
@@ -44,6 +51,13 @@ def withdraw_appeal(request: WithdrawAppeal, work: Work) -> CaseView:
     case = on_behalf.load(work, request)
     changes = {"state": "withdrawn", "settled_at": work.now}
     handle_appeal(case, "withdraw_appeal", "withdrawn", request.reason, **changes)
+    return case.view()
+
+
+def confirm_timely(request: ConfirmTimely, work: Work) -> CaseView:
+    """Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere."""
+    case = LockedCase.load(work, request.case_id)
+    handle_appeal(case, "confirm_timely", "timely", request.reason, state="in_time")
     return case.view()
 
 

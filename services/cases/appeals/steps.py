@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from services.cases.appeals import against_reversal
@@ -22,9 +23,10 @@ from services.cases.contract.types.enums import AppealStep
 from services.cases.contract.types.parties import PersonRef
 from services.cases.contract.types.records import ReminderSubject
 from services.cases.contract.types.registration import Appellant, Registration
-from services.cases.domain.deadlines import local_day
+from services.cases.domain.deadlines import interim_due, local_day
 from services.cases.model import Case
 from services.chassis.messages import Actor
+from services.chassis.norway import start_of_day
 
 RESTORING = frozenset({"withdraw_appeal", "reject_appeal", "uphold_decision"})
 """Actions that leave the decision in force and restore the case's status from before the appeal."""
@@ -36,15 +38,18 @@ def start_appeal(
     document_ids: Sequence[str] = (),
     *,
     appeal_case: LockedCase | None = None,
+    posted_on: date | None = None,
 ) -> None:
-    """File an appeal against the case's decision, marked as late if the deadline has passed.
+    """File an appeal against the case's decision, marked as late if it was sent after the deadline.
 
+    It is enough to post it in time (forvaltningsloven section 30).
     `appeal_case` is the separate case, if any. Raises the same errors as `LockedCase.apply`.
     """
     row, work = case.row, case.work
     status_before, received_at = row.status, case.received_at
     appeal_until = None if row.awaits_notice else row.appeal_until
-    late = appeal_until is not None and appeal_until <= received_at
+    sent_at = start_of_day(posted_on) if posted_on else received_at
+    late = appeal_until is not None and appeal_until <= sent_at
     whose: Appellant | None = None
     if case.registered:
         whose = "other_party" if appeal_case and appeal_case.row.is_registered else "applicant"
@@ -53,11 +58,13 @@ def start_appeal(
     case.apply("appeal", facts={"late": late, **({"other_party": True} if is_other else {})})
     if appeal_case is not None:
         row.expected_by = appeal_case.row.expected_by  # the separate case sets the deadline
+    row.interim_due_at = None if appeal_case else interim_due(received_at)
     row.appeal = AppealView(
         text=text,
         document_ids=list(document_ids),
         by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
         received_at=received_at,
+        posted_on=posted_on,
         registered_for=whose,
         firm_name=appellant.firm.name if appellant.firm_id else "",
         appeal_until=appeal_until,
@@ -148,8 +155,10 @@ def handle_appeal(
     case.apply(
         action,
         outcome=row.appeal.status_before if restores and row.appeal else "",
-        facts={"other_party": True} if is_other else {},
+        facts={"other_party": True} if is_other else _appeal_body(case, step),
     )
+    if step not in ("admitted", "timely"):
+        row.interim_due_at = None
     if row.appeal is not None:
         row.appeal = row.appeal.model_copy(update={"reason": reason, **changes})
     sets_aside = action == "overturn_decision" and row.lifecycle != "appeal"
@@ -166,6 +175,12 @@ def handle_appeal(
     if action == "overturn_decision" and row.lifecycle == "appeal":
         against_reversal.overturn(case, reason)
     handle_on_appealed_case(case, action, step, reason, **changes)
+
+
+def _appeal_body(case: LockedCase, step: AppealStep) -> dict[str, Any]:
+    """Return the fact that a rejection's letter must state, since it can be appealed."""
+    body = case.appeal_body if step == "rejected" else None
+    return {"appeal_body": body} if body else {}
 
 
 def handle_on_appealed_case(

@@ -50,7 +50,7 @@ class AfterApproval:
             is_lasting=row.meaning in _LASTING and row.work_status in TO_BE_BUILT,
             has_refusal=row.unsettled_refusal is not None,
             ended_by_staff=any(each.case is None for each in row.effects.current),
-            closed_by_ending=row.effects.closed_from is not None,
+            closed_by_ending=row.closed_from is not None,
         )
 
     def checklist(self) -> Checklist:
@@ -67,7 +67,7 @@ class AfterApproval:
                 completion.list_deliveries(self.session, row.id),
             ),
             completed_on=row.completed_on,
-            due_at=row.due_at if row.status in BUILDING else None,
+            due_at=row.documentation_due_at if row.status in BUILDING else None,
         )
 
     @property
@@ -80,7 +80,7 @@ class AfterApproval:
     def needs_fixing(self) -> bool:
         """Whether the firm must still fix a returned documentation item or a failed inspection."""
         returned = any(each.status == "returned" for each in self.checklist().items)
-        return returned or (needs_reinspection(self._list_orders()) and self.orders_offered)
+        return returned or (needs_reinspection(self.list_orders()) and self.orders_offered)
 
     @property
     def redelivered_at(self) -> datetime | None:
@@ -96,7 +96,7 @@ class AfterApproval:
         Cached, because the turn-on order is placed before the transition whose guard reads this.
         """
         has_stopped = self.row.work_status in APPEALED_OR_CLOSED or self.row.stage == "held"
-        return has_stopped and Water(self._list_orders()).lacks_turn_on_order
+        return has_stopped and Water(self.list_orders()).lacks_turn_on_order
 
     @cached_property
     def orders_offered(self) -> bool:
@@ -110,7 +110,7 @@ class AfterApproval:
             return []
         if self.row.applicant.is_person or self.row.meaning == "work_done":
             return []  # only firms place orders, and only before the work
-        ordered = {order.kind for order in self._list_orders() if order.status not in ABANDONED}
+        ordered = {order.kind for order in self.list_orders() if order.status not in ABANDONED}
         return [kind for kind in terms.orders_first if kind not in ordered]
 
     @cached_property
@@ -123,5 +123,5 @@ class AfterApproval:
         """Whether any permit obligation is unfulfilled."""
         return any(not duty.answered_at for duty in self.duties)
 
-    def _list_orders(self) -> Sequence[WorkOrder]:
+    def list_orders(self) -> Sequence[WorkOrder]:
         return orders.list_of_case(self.session, self.row.id)

@@ -23,8 +23,9 @@ from services.cases.contract.types.registration import Registration
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at, local_day
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
+from services.cases.domain.order_moves import ABANDONED
 from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.domain.transitions.base import IN_FORCE
+from services.cases.domain.transitions.base import APPROVED, IN_FORCE
 from services.cases.model import Case, CaseHistory
 from services.cases.store import (
     access,
@@ -90,6 +91,7 @@ class GuardedCase:
             may_decide_alone=is_own and self.may_be_decided_alone,
             expected_by=row.expected_by,
             may_appeal=row.may_be_appealed,
+            is_decision_old=row.is_decision_old(self.work.now),
             status_before=row.work_status if row.status == "appealed" else None,
             appeal=stored.appeal if row.lifecycle == "appeal" else own_appeal,
             appeal_prepared=stored.appeal_prepared or bool(row.appeal and row.appeal.prepared_at),
@@ -256,7 +258,21 @@ class GuardedCase:
         """The orderable kinds of work; only "turn_on" if ended work left the water off."""
         if self.row.status in IN_FORCE and self.after_approval.water_left_off:
             return ["turn_on"]
-        return terms.orders if (terms := self.work_terms) else []
+        kinds = terms.orders if (terms := self.work_terms) else []
+        is_over = self.has_expired_by(local_day(self.work.now))
+        return [each for each in kinds if not (is_over and each in ("connection", "tapping"))]
+
+    def has_expired_by(self, day: date) -> bool:
+        """Return whether a permit for a period has ended before the day."""
+        last = self.approval.valid_until if self.approval else None
+        return last is not None and last < day
+
+    @property
+    def is_unused(self) -> bool:
+        """Whether the approval will lapse, since no start is reported and no work is ordered."""
+        if not (self.lapses_at and self.row.work_status in APPROVED):
+            return False
+        return all(each.status in ABANDONED for each in self.after_approval.list_orders())
 
     @cached_property
     def after_approval(self) -> AfterApproval:
@@ -287,7 +303,7 @@ class GuardedCase:
 
     @property
     def main_case(self) -> GuardedCase | None:
-        """The case that this submitted case has an effect on, whoever may see it."""
+        """The case that this submitted case has an effect on, without an access check."""
         row = self.row
         number = row.form.get(self.type.case_field) if row.submitted_at and self.effect else None
         if number and number not in self._main:

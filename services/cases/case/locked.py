@@ -17,6 +17,7 @@ from services.cases.case import (
     obligations,
     questions,
     step_records,
+    turn,
     versions,
 )
 from services.cases.case.map_answers import with_map_answers
@@ -28,11 +29,13 @@ from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.readers import FIRM_WRITERS
+from services.cases.contract.types.case import first_ahead
 from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
-from services.cases.domain.deadlines import check_expected_by, interim_due
+from services.cases.domain.deadlines import interim_due
+from services.cases.domain.endings import EndingKind
 from services.cases.domain.statuses import ENDED
-from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
+from services.cases.domain.transitions.base import DECIDED, IN_FORCE, Transition
 from services.cases.model import Case, CaseHistory
 from services.cases.store import access, cases, clocks, documents, handling_rounds, identity, zones
 from services.chassis.db.work import Work
@@ -43,8 +46,6 @@ from services.chassis.text import clean_line
 E = TypeVar("E", bound=CaseEvent)
 _SETTLES_QUESTION_TO_FIRM = frozenset({"supplemented", "statement_given", *DECIDED, *ENDED})
 """Statuses that show that the firm has answered, or that the utility needs no answer."""
-_TIME_AFTER_REFUSAL = timedelta(weeks=3)
-"""How long work can be held by a refused dispensation before the queue marks it as late."""
 
 
 class LockedCase(VisibleCase):
@@ -106,12 +107,13 @@ class LockedCase(VisibleCase):
         actor: Actor | None = None,
         since: datetime | None = None,
         asks: Collection[Question] = (),
+        ending: EndingKind = "closed",
     ) -> Transition:
         """Perform a lifecycle transition, updating status, history and clock together.
 
         Raises ActionNotOpen or the first failing guard's error. The database rejects a status
         change without a history entry. `since` backdates the handling time. The user must
-        confirm the transition's questions, and those in `asks`.
+        confirm the transition's questions, and those in `asks`. `ending` is stored if it closes.
         """
         context = replace(self.context, actor=actor, on_behalf=False) if actor else self.context
         before = self.row.status
@@ -121,14 +123,14 @@ class LockedCase(VisibleCase):
         self.refresh_names()
         if context.actor.audience == "contractor" or (transition.target or before) not in ENDED:
             self.release_from_leaver()
+        if transition.target:
+            turn.record_ending(self.row, transition.target, ending)
         if transition.target and before in transition.sources:
             self.row.status = transition.target
-            if lifecycle.waiting_on(self.row.lifecycle, before) == "nobody":
-                self.row.due_at = None  # clear the due date set by an open question
             if transition.target in _SETTLES_QUESTION_TO_FIRM:
                 self.row.firm_asked_at = None
             self._store_meaning()
-            self._set_turn()
+            self.update_turn()
             obligations.update_for_status(self, before)
         elif transition.target and self.row.appeal:  # under appeal: restored afterwards
             restored = {"status_before": transition.target}
@@ -141,7 +143,7 @@ class LockedCase(VisibleCase):
         if not self.row.is_ex_officio:
             self._count_handling_time(transition, before, at)
         if "completion_reported" in (before, self.row.status):
-            self._expect_check(transition, at)
+            turn.expect_check(self.row, transition, at)
         for plugin in PLUGINS:
             plugin.on_transition(self, Change(action, before, at))
         return transition
@@ -158,14 +160,9 @@ class LockedCase(VisibleCase):
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, at)
-
-    def _expect_check(self, transition: Transition, at: datetime) -> None:
-        """Give an expected date to documentation that awaits its check. The clock has stopped."""
-        row = self.row
-        if row.status == "completion_reported" and row.waiting_on == "utility":
-            row.expected_by = row.expected_by or check_expected_by(at)
-        elif transition.clock == "untouched":
-            row.expected_by = None
+            self.row.estimated_by = None
+        if before == "information_requested" != self.row.status and self.row.interim_due_at:
+            self.schedule_interim_answer(at)  # the wait was the applicant's
 
     @property
     def has_open_question(self) -> bool:
@@ -175,45 +172,27 @@ class LockedCase(VisibleCase):
     def await_answer(self) -> None:
         """Record that the firm is waiting for an answer to a question."""
         self.row.asked_at = self.row.asked_at or self.work.now
-        self.update_waiting_on()
+        self.update_turn()
 
     def settle_question(self) -> None:
         """Record that the firm's question is answered or needs no answer."""
         self.row.asked_at = None
-        self.update_waiting_on()
+        self.update_turn()
 
-    def update_waiting_on(self) -> None:
-        """Set whether the firm or the utility must act next, if the status alone does not determine
-        it.
+    def update_turn(self) -> None:
+        turn.update(self)
 
-        In order of priority: the utility if a question is open, the firm if it must fix something,
-        and the utility if it has something to check or settle.
+    def promise_answer(self) -> datetime | None:
+        """Return the day of the answer to give in a letter, and store it for the pages.
+
+        Unless the deadline was extended, that is no later than a deemed grant.
         """
-        row = self.row
-        if lifecycle.waiting_on(row.lifecycle, row.status) != "nobody":
-            return
-        row.waiting_on, row.due_at = "nobody", None
-        if row.is_ex_officio and row.expected_by and row.status != "closed":
-            row.due_at = row.expected_by  # the deadline that the utility gave the person
-            row.waiting_on = "utility" if row.due_at <= self.work.now else "nobody"
-        elif row.asked_at:
-            row.waiting_on, row.due_at = "utility", row.asked_at
-        elif row.status in TO_BE_BUILT and self.after_approval.needs_fixing:
-            row.waiting_on = "firm"
-        elif row.status in TO_BE_BUILT and (since := self.after_approval.redelivered_at):
-            row.waiting_on, row.due_at = "utility", since
-        elif refusal := row.unsettled_refusal:
-            row.waiting_on, row.due_at = "utility", refusal.at + _TIME_AFTER_REFUSAL
-        elif row.decision and (notice := row.decision.reversal) and notice.respond_by:
-            row.waiting_on, row.due_at = "utility", end_of_day(notice.respond_by)
-
-    def _set_turn(self) -> None:
-        """Set `waiting_on` to the side that must act in the new status."""
-        row, side = self.row, lifecycle.waiting_on(self.row.lifecycle, self.row.status)
-        if row.status == "completion_reported" and self.after_approval.checklist().owed:
-            side = "firm"
-        row.waiting_on = side
-        self.update_waiting_on()
+        row, now = self.row, self.work.now
+        deemed_at = first_ahead(now, grant.at if (grant := deemed_grant.find(self)) else None)
+        is_earlier = deemed_at and (row.expected_by is None or deemed_at < row.expected_by)
+        if is_earlier and not clocks.list_extensions(self.work.session, row):
+            row.estimated_by = deemed_at
+        return first_ahead(now, row.estimated_by, row.expected_by)
 
     def release_from_leaver(self) -> None:
         """Unassign an ended case that needs attention again, if its caseworker has left since."""
@@ -353,10 +332,10 @@ class LockedCase(VisibleCase):
         row = self.row
         if row.decision is not None:
             row.earlier_decisions = [*row.earlier_decisions, row.decision]
-        row.decision = row.lapses_at = row.started_at = row.completed_on = row.due_at = None
+        row.decision = row.lapses_at = row.started_at = row.completed_on = None
         row.lapse_warnings, row.accepted_by_rule, row.stage = 0, None, None
         self.schedule_interim_answer()
-        self.update_waiting_on()
+        self.update_turn()
 
     def start_appeal_period(self) -> None:
         """Record that a decision was just made: a person's period waits for its letter."""

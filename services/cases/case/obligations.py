@@ -77,10 +77,25 @@ def find_open(case: GuardedCase, duty_id: str) -> Duty:
     raise DutyNotFound
 
 
-def repeat(case: GuardedCase, done: Duty) -> Duty | None:
-    """Create a recurring obligation's next occurrence, counted from its due date, or None."""
-    every = done.terms.every_months
-    return _add(case, done.terms, add_months(done.due_on, every)) if every else None
+def repeat(case: GuardedCase, duty: Duty) -> Duty | None:
+    """Return a recurring obligation's next open occurrence, created if there is none.
+
+    It is counted from the latest one's due date.
+    """
+    known = [each for each in case.after_approval.duties if each.terms.code == duty.terms.code]
+    if (every := duty.terms.every_months) is None:
+        return None
+    later = [each for each in known if each.answered_at is None and each.due_on > duty.due_on]
+    if later:
+        return min(later, key=lambda each: each.due_on)
+    return _add(case, duty.terms, add_months(max(each.due_on for each in known), every))
+
+
+def postpone(duty: Duty, now: datetime) -> None:
+    """Move a recurring obligation to its first occurrence whose reminder is still to come."""
+    while duty.terms.every_months and duty.remind_at and duty.remind_at <= now:
+        duty.due_on = day = add_months(duty.due_on, duty.terms.every_months)
+        duty.due_at, duty.remind_at = due_at(day), remind_at(duty.terms, day)
 
 
 def _add(case: GuardedCase, terms: DutyTerms, day: date) -> Duty:

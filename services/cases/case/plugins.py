@@ -57,6 +57,10 @@ class Plugin:
     def on_event(self, case: LockedCase, event: Event) -> None:
         """React after the case has published an event, or consumed one about a file or letter."""
 
+    def reissue_letter(self, _case: LockedCase, /) -> bool:
+        """Write the feature's unposted letter again, and return whether the case has one."""
+        return False
+
     def event_fields(self, _case: GuardedCase, _event: type[CaseEvent], /) -> dict[str, Any]:
         """Return the feature's fields of an event that is about to be published."""
         return {}

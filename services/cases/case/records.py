@@ -126,6 +126,7 @@ def of_step(
         at=step.at,
         received_on=facts.get("received_on"),
         from_other_party=facts.get("other_party", False),
+        facts=[("appeal_body", facts["appeal_body"])] if "appeal_body" in facts else [],
         by="" if step.by_audience == "system" else step.by_name,
         letter=facts.get("letter"),
         text=text or facts.get("reason") or "",

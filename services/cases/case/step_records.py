@@ -58,7 +58,7 @@ def of_opinion(opinion: Opinion) -> CaseRecord:
 def with_deadline(record: CaseRecord, due_at: datetime | None) -> CaseRecord:
     """Return the record with a deadline that its history entry does not store."""
     facts = {"due_at": due_at.isoformat()} if due_at else {}
-    return record.model_copy(update={"facts": list(_facts(facts))})
+    return _with_facts(record, facts)
 
 
 def with_codes(record: CaseRecord, codes: Mapping[str, str]) -> CaseRecord:
@@ -68,8 +68,12 @@ def with_codes(record: CaseRecord, codes: Mapping[str, str]) -> CaseRecord:
 
 def _of_step(step: CaseHistory, order: WorkOrder | None) -> CaseRecord:
     text = _details(order) if order and step.action in ("order_work", "order_change") else ""
-    record = records.of_step(step, text).model_copy(update={"facts": list(_facts(step.facts))})
+    record = _with_facts(records.of_step(step, text), step.facts)
     return records.with_firm(record, order.firm.firm_id, order.firm.name) if order else record
+
+
+def _with_facts(record: CaseRecord, facts: Mapping[str, Any]) -> CaseRecord:
+    return record.model_copy(update={"facts": list(_facts(facts)), "until": _last_day(facts)})
 
 
 def _details(order: WorkOrder) -> str:

@@ -275,7 +275,7 @@ class VisibleCase(GuardedCase):
         row = self.row
         if access.access_level_of(row, self.actor) not in {"applicant", "utility"}:
             return None
-        limit = time_limits.current(row.work_status, row.due_at, self.lapses_at)
+        limit = time_limits.current(row.work_status, row.due_at, self.lapses_at, row.work_due_at)
         return limit if limit and not time_limits.is_already_requested(limit, requests) else None
 
     def _proposal(self) -> ProposalView | None:

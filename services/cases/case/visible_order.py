@@ -25,8 +25,8 @@ class VisibleOrder:
 
     @property
     def change_until(self) -> datetime | None:
-        """The deadline for the firm to change the order itself; None if it is unscheduled."""
-        if self.row.starts_at is None:
+        """The deadline for the firm to change the order itself; None if no crew is expected."""
+        if self.row.starts_at is None or self.row.is_missed(self.work.now):
             return None
         rule = next(each for each in self.rules.kinds if each.kind == self.row.kind)
         return rule.change.deadline(local_day(self.row.starts_at), self.rules.closed)
@@ -60,6 +60,7 @@ class VisibleOrder:
             own=self.is_own,
             firm_notifies=self.row.details.is_told_by_firm,
             is_inspection=self.row.kind == "inspection",
+            is_missed=self.row.is_missed(self.work.now),
         )
 
     @property
@@ -97,6 +98,7 @@ class VisibleOrder:
             case=CaseLink(case_id=row.case_id, number=row.case_number),
             firm=row.firm,
             is_held=row.is_held,
+            is_missed=row.is_missed(self.work.now),
             firm_suspended=row.shows_suspension_to(self.work.actor),
             contact=row.contact,
             kind=row.kind,

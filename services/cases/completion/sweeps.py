@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import records
+from services.cases.case import obligations, records
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.events.completion import DocumentationReminded
@@ -16,6 +16,7 @@ from services.cases.domain.deadlines import (
     lapses_after_warning,
     remind_from,
 )
+from services.cases.domain.duties import repeat_at
 from services.cases.model import Case
 from services.cases.store import due
 from services.chassis.db.work import Work
@@ -40,15 +41,25 @@ def remind_of_documentation(work: Work) -> int:
 
 
 def remind_of_duties(work: Work) -> int:
-    """Remind firms of a permit obligation before it is due, and once when it is overdue."""
+    """Remind firms of a permit obligation before it is due, and once when it is overdue.
+
+    A recurring one that is ignored is followed by the next, when it is time to remind of that.
+    """
     rows = due.lock_duties(work.session, work.now)
     for duty, row in rows:
         case, late = lock_as_system(work, row), duty.due_at <= work.now
+        if duty.terms.every_months and case.is_unused:  # there is nothing to report on yet
+            obligations.postpone(duty, work.now)
+            continue
+        if duty.remind_at and duty.remind_at > duty.due_at:
+            obligations.repeat(case, duty)
+            duty.remind_at = None
+            continue
         case.apply(
             "remind_of_duty",
             facts={"label": duty.terms.label, "late": late, "due_at": duty.due_at.isoformat()},
         )
-        duty.remind_at = None if late else duty.due_at
+        duty.remind_at = repeat_at(duty.terms, duty.due_on) if late else duty.due_at
         case.emit(DutyReminded, label=duty.terms.label, late=late, due_at=duty.due_at)
     return len(rows)
 

@@ -12,7 +12,6 @@ from services.cases.contract.events.waiting import (
 from services.cases.domain.deadlines import local_day
 from services.cases.store import (
     absences,
-    clocks,
     due,
 )
 from services.chassis.db.work import Work
@@ -46,12 +45,12 @@ def give_interim_answers(work: Work) -> int:
         case = lock_as_system(work, row)
         case.apply("answer_interim")
         row.interim_due_at = None
-        is_ahead = row.deemed_at and row.expected_by and work.now < row.deemed_at < row.expected_by
-        is_extended = is_ahead and clocks.list_extensions(work.session, row)
+        appeal = row.appeal if row.status == "appealed" else None
         case.emit(
             InterimAnswerGiven,
-            received_at=row.received_at,
-            expected_by=row.deemed_at if is_ahead and not is_extended else row.expected_by,
+            received_at=appeal.received_at if appeal else row.received_at,
+            is_appeal=appeal is not None,
+            expected_by=None if row.is_ex_officio else case.promise_answer(),
             given_at=work.now,
         )
     return len(rows)

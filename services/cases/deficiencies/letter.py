@@ -42,7 +42,7 @@ def send(
     ensure_targets_exist(case, missing)
     close(case)
     letter = letters.add(session, row, severity, asked_due_at, now)
-    letter.due_at = freezes.move_out_of_freezes(session, row.utility, asked_due_at)
+    set_due(case, letter, asked_due_at)
     items = letters.add_items(session, letter, missing, case.step_of)
     facts: dict[str, Any] = {
         "letter": letter.number,
@@ -52,7 +52,6 @@ def send(
     if enclosed := enclose(case, letter, document_ids):
         facts["document_ids"] = enclosed
     case.apply("request_information", outcome=severity, facts=facts)
-    row.due_at = letter.due_at
     may_be_granted = row.deemed_at is not None and row.deemed_at <= case.work.now
     if severity == "major" and not may_be_granted:
         row.complete_at = None
@@ -133,12 +132,17 @@ def due_at(case: LockedCase, due_on: date | None) -> datetime:
 
 def move_due_date(case: LockedCase, due_on: date) -> Letter:
     """Set the open letter's due date, postponed past any freeze window. Raises DateInThePast."""
-    session = case.work.session
-    letter = letters.get_open(session, case.row.id)
-    letter.asked_due_at, letter.posting_delay = due_at(case, due_on), 0
-    letter.due_at = freezes.move_out_of_freezes(session, case.row.utility, letter.asked_due_at)
-    case.row.due_at = letter.due_at
+    letter = letters.get_open(case.work.session, case.row.id)
+    letter.posting_delay = 0
+    set_due(case, letter, due_at(case, due_on))
     return letter
+
+
+def set_due(case: LockedCase, letter: Letter, asked: datetime, at: datetime | None = None) -> None:
+    """Set a letter's deadline to `asked`, or to the later time `at`, and past any freeze window."""
+    letter.asked_due_at = asked
+    letter.due_at = freezes.move_out_of_freezes(case.work.session, case.row.utility, at or asked)
+    case.update_turn()
 
 
 def ensure_room(count: int) -> None:

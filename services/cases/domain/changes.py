@@ -121,6 +121,8 @@ TYPE_OF = {event: name for name, events in _EVENTS.items() for event in events}
 OMITTED = frozenset(
     {
         life.CaseSubmitted,
+        life.PersonNotified,
+        life.ReceiptReissued,
         completion.DocumentationReminded,
         decisions.DecisionReminded,
         decisions.DeemedGrantWarned,
@@ -132,7 +134,9 @@ OMITTED = frozenset(
         journal.JournalRestated,
         journal.OpinionRecorded,
         waiting.LetterReminded,
+        orders.OrderUnanswered,
         waiting.LapseWarned,
+        waiting.WorkReminded,
     }
 )
 """Reminders and housekeeping, which change nothing that a client reads."""

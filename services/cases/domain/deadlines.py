@@ -12,6 +12,7 @@ from pydantic import Field, model_validator
 from services.chassis.clock import OSLO
 from services.chassis.messages import Message
 from services.chassis.norway import (
+    LAST_DAY,
     add_months,
     add_weeks,
     add_working_days,
@@ -27,6 +28,8 @@ CLOSING_WORKING_DAYS = 10
 """Working days between the warning to the firm and the closing of an unanswered case."""
 CHECK_WORKING_DAYS = 10
 """Working days within which the utility expects to check submitted final documentation."""
+POST_WORKING_DAYS = 3
+"""Working days that a letter is allowed in the post, which is delivered every other weekday."""
 DRAFT_LIFETIME = timedelta(days=90)
 """How long a draft is retained after its last save."""
 DRAFT_WARNING = timedelta(days=14)
@@ -151,6 +154,11 @@ def appeal_until(decided_at: datetime, weeks: int | None) -> datetime | None:
     return end_of_day(push_to_working_day(add_weeks(local_day(decided_at), weeks)))
 
 
+def letter_arrives(sent_on: date) -> datetime:
+    """Return the day on which a posted letter counts as having reached its recipient."""
+    return start_of_day(add_working_days(sent_on, POST_WORKING_DAYS))
+
+
 def answer_within(asked_at: datetime, weeks: int) -> datetime:
     """Return the default deadline for answering a deficiency letter."""
     return end_of_day(push_to_working_day(add_weeks(local_day(asked_at), weeks)))
@@ -172,6 +180,17 @@ def remind_from(due_at: datetime) -> datetime:
 def closes_after(told_at: datetime) -> datetime:
     """Return when an unanswered case may be closed, given when the firm was warned."""
     return end_of_day(add_working_days(local_day(told_at), CLOSING_WORKING_DAYS))
+
+
+def work_overdue_at(last_activity: date, planned_end: date | None) -> datetime:
+    """Return when to ask about work that has not been reported as completed.
+
+    That is four weeks after its planned end or any later activity. Work without a planned end is
+    assumed to take three months.
+    """
+    since = min(last_activity, LAST_DAY)
+    end = min(max(planned_end, since), LAST_DAY) if planned_end else add_months(since, 3)
+    return end_of_day(add_weeks(end, 4))
 
 
 def lapses_at(decided_at: datetime, years: int | None) -> datetime | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
@@ -50,3 +50,11 @@ def remind_at(terms: DutyTerms, day: date) -> datetime:
     if terms.every_months is None:
         return remind_from(due_at(day))
     return start_of_day(add_weeks(day, -REMINDER_WEEKS))
+
+
+def repeat_at(terms: DutyTerms, day: date) -> datetime | None:
+    """Return when the next occurrence is created, if the one that is due on `day` is ignored."""
+    if terms.every_months is None:
+        return None
+    following = remind_at(terms, add_months(day, terms.every_months))
+    return max(following, due_at(day) + timedelta(days=1))

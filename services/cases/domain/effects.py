@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from pydantic import BaseModel, ConfigDict
 
 from services.cases.contract.types.effects import CaseEffect, Drawing
-from services.cases.contract.types.enums import Status
 
 
 class Effects(BaseModel):
@@ -23,8 +22,6 @@ class Effects(BaseModel):
     """Staff's ending of the permit. It does not apply to a later decision."""
     superseded: list[str] = []
     """The ids of revised drawings that the case, while handled again, has got new versions of."""
-    closed_from: Status | None = None
-    """The status that the case had, if it was closed because its permit ended."""
     current: list[CaseEffect] = []
 
     @property

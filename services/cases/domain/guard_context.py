@@ -61,6 +61,8 @@ class GuardContext:
     """The utility's processing deadline; None while its clock is not running."""
     may_appeal: bool = False
     """Whether the case has an appealable decision, regardless of the appeal deadline."""
+    is_decision_old: bool = False
+    """Whether more than a year has passed since the decision."""
     appeal: AppealState | None = None
     """State of the appeal against the decision.
 

@@ -156,11 +156,7 @@ def _not_own_proposal(context: GuardContext) -> Refusal | None:
 
 
 def _limit_running(context: GuardContext) -> Refusal | None:
-    """Require an extension to be announced before the deadline (byggesaksforskriften section
-    7-3).
-    """
-    running = context.expected_by is not None and context.at < context.expected_by
-    return None if running else LimitPassed()
+    return None if context.expected_by else LimitPassed()
 
 
 def _closing_announced(context: GuardContext) -> Refusal | None:
@@ -192,6 +188,13 @@ def _appeal(*states: AppealState) -> Check:
         return None if context.appeal in {None, *states} else AppealElsewhere(state=context.appeal)
 
     return check
+
+
+def _within_a_year(context: GuardContext) -> Refusal | None:
+    """Forvaltningsloven section 31 forbids admitting a late appeal after that."""
+    if not context.is_decision_old:
+        return None
+    return ActionNotOpen(action="admit_appeal", status=context.status, reason="over_a_year")
 
 
 def _appeal_prepared(context: GuardContext) -> Refusal | None:
@@ -257,6 +260,7 @@ GUARDS: dict[str, Guard] = {
     "decided": Guard("no_decision", _decided),
     "may_appeal": Guard("nothing_to_appeal", _may_appeal),
     "appeal_here_alone": Guard("appeal_has_case", _no_separate_appeal_case),
+    "within_a_year": Guard("over_a_year", _within_a_year),
     "appeal_late": Guard("appeal_not_late", _appeal("late")),
     "appeal_here": Guard("appeal_sent_on", _appeal("in_time", "late", "admitted")),
     "appeal_admitted": Guard("appeal_late", _appeal("in_time", "admitted", "sent_on")),

@@ -96,6 +96,8 @@ class OrderContext:
     """Whether the firm is responsible for notifying residents who lose water."""
     is_inspection: bool
     """Whether the order is an inspection of the firm's work."""
+    is_missed: bool = False
+    """Whether the order's window has passed without an answer from the zone."""
 
 
 def choose(context: OrderContext, action: str) -> OrderMove:
@@ -141,8 +143,8 @@ def _refusal(context: OrderContext, action: str) -> tuple[str, Refusal] | None:
 
 def _unmet_precondition(context: OrderContext, move: OrderMove) -> str:
     """Return the code of the transition's first unmet precondition; empty if all are met."""
-    if move.needs_schedule and context.starts_at is None:
-        return "no_time"
+    if move.needs_schedule and (context.starts_at is None or context.is_missed):
+        return "time_passed" if context.is_missed else "no_time"
     if move.needs_schedule and context.lacks_crew:
         return "no_crew"
     if move.inspection_only and not context.is_inspection:

@@ -9,6 +9,7 @@ from services.cases.contract.types.enums import Status
 from services.cases.contract.types.firm_requests import FirmRequestView, TimeLimit
 from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.transitions.base import APPROVED
+from services.chassis import clock
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import add_months, end_of_day
 
@@ -16,14 +17,18 @@ PERMIT_EXTENSION_MONTHS = 12
 
 
 def current(
-    status: Status, due_at: datetime | None, lapses_at: datetime | None
+    status: Status,
+    due_at: datetime | None,
+    lapses_at: datetime | None,
+    work_due_at: datetime | None = None,
 ) -> TimeLimit | None:
-    """Return the reply deadline of the open letter, or the start deadline of an unused approval."""
+    """Return the deadline for the reply to a letter, for overdue work or for starting it."""
     if status == "information_requested" and due_at:
         return TimeLimit(kind="letter", ends_at=due_at, latest=_last_day(due_at) + FAR_AHEAD)
-    if status in APPROVED and lapses_at:
-        latest = add_months(_last_day(lapses_at), PERMIT_EXTENSION_MONTHS)
-        return TimeLimit(kind="permit", ends_at=lapses_at, latest=latest)
+    if ends_at := work_due_at or (lapses_at if status in APPROVED else None):
+        since = max(_last_day(ends_at), clock.today()) if work_due_at else _last_day(ends_at)
+        latest = add_months(since, PERMIT_EXTENSION_MONTHS)
+        return TimeLimit(kind="work" if work_due_at else "permit", ends_at=ends_at, latest=latest)
     return None
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from services.cases.case import deemed_grant
+from typing import Any
+
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.receipt import answers_for_receipt
@@ -41,16 +42,18 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
         case.await_answer()
     if followed is not None:
         refer(followed, case)
-    grant = deemed_grant.find(case)
-    case.emit(
-        CaseReceived,
-        actor=by,
-        received_at=row.received_at,
-        expected_by=min(grant.at, row.expected_by or grant.at) if grant else row.expected_by,
-        approval=case.approval,
-        is_appeal=row.lifecycle == "appeal",
-        zone=case.zone_contact,
+    case.emit(CaseReceived, actor=by, **receipt_fields(case, filenames))
+
+
+def receipt_fields(case: LockedCase, filenames: dict[str, str]) -> dict[str, Any]:
+    row = case.row
+    return {
+        "received_at": row.received_at,
+        "expected_by": case.promise_answer(),
+        "approval": case.approval,
+        "is_appeal": row.lifecycle == "appeal",
+        "zone": case.zone_contact,
         **answers_for_receipt(case.type, row.form, filenames),
-        client=case.client,
-        document_ids=list(filenames),
-    )
+        "client": case.client,
+        "document_ids": list(filenames),
+    }

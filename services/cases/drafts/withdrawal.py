@@ -19,7 +19,7 @@ def withdraw(
     row.asked_at = None  # an open question no longer needs an answer
     case.apply(action, facts={"reason": reason})
     letter.close(case)
-    row.due_at = row.proposal = row.interim_due_at = None
+    row.proposal = row.interim_due_at = None
     if row.submitted_at is None:
         case.erase_draft()
     record = records.of_step(case.last_step) if row.submitted_at else None

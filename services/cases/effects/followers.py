@@ -52,4 +52,4 @@ def _takes_over(follower: GuardedCase) -> bool:
     is_closed, is_done = row.work_status == "closed", row.completed_on is not None
     if follower.effect == "ends":
         return is_closed and is_done
-    return not is_closed or is_done or row.effects.closed_from is not None
+    return not is_closed or is_done or row.closed_from is not None

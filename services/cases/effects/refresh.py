@@ -55,7 +55,7 @@ def publish(case: LockedCase, news: list[EffectNews], record: CaseRecord | None,
     for each in news:
         case.note(f"effect_{each}", {})
     row.version += 1
-    case.update_waiting_on()
+    case.update_turn()
     case.emit(
         CaseAffected,
         actor=by,
@@ -90,7 +90,7 @@ def _stage(case: LockedCase) -> EffectStage | None:
     row = case.row
     if row.is_granted and (ending := row.effects.ending):
         return "replaced" if ending.effect == "replaces" else "ended"
-    is_to_be_built = (row.effects.closed_from or row.work_status) in TO_BE_BUILT
+    is_to_be_built = (row.closed_from or row.work_status) in TO_BE_BUILT
     return (
         "held"
         if row.effects.holds and row.is_granted and is_to_be_built and case.work_terms
@@ -100,18 +100,16 @@ def _stage(case: LockedCase) -> EffectStage | None:
 
 def _follow_permit(case: LockedCase, was: Stage | None) -> bool:
     """End or restore the obligations and the unfinished work. Return whether the case is closed."""
-    row, closed_from = case.row, case.row.effects.closed_from
+    row, closed_from = case.row, case.row.closed_from
     if row.stage in _ENDED:
         closes = row.work_status in TO_BE_BUILT
         if closes:
-            change(row, closed_from=row.work_status)
-            case.apply("close_ended")
+            case.apply("close_ended", ending="permit_ended")
         obligations.drop_open(case, lambda terms: not terms.outlives_permit)
         return closes
-    change(row, closed_from=None)
     if was in _ENDED and row.is_granted:
         obligations.restore(case)
-        if closed_from and row.work_status == "closed":
+        if closed_from:
             case.apply("reopen_ended", outcome=closed_from)
     return False
 

@@ -186,21 +186,24 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
 
     Call this after the action is added to the order's log.
     """
-    if action == "reopen":
-        if line := _find_current(work.session, case.id, _cause(order, -1)):
-            credit(work, line, order.log[-1].reason)
-        return
-    if action not in {"complete", "report_fault", "wasted_trip"}:
-        return
     is_wasted = action == "wasted_trip"
     item = WASTED_TRIP if is_wasted else order_item(order.kind)
+    if action not in {"complete", "report_fault", "wasted_trip", "reopen"}:
+        return
+    last = None if is_wasted else _find_last(work.session, case.id, item, order.number)
+    if action == "reopen":
+        if last:
+            credit(work, last, order.log[-1].reason, cause="undone")
+        return
+    if last and _credited_as(work.session, last) in (None, "waived"):
+        return
     if fee := prices_for(work.session, case, order.created_at).get(item):
         payer = _payer(work.session, order)
         _charge(
             work,
             case,
             fee,
-            cause=_cause(order),
+            cause=f"order:{order.id}:{len(order.log)}",
             kind="wasted_trip" if is_wasted else "order",
             item=item,
             title=WASTED_TRIP_TITLE if is_wasted else order_kinds()[order.kind].label,
@@ -218,7 +221,12 @@ def credit(work: Work, line: FeeLine, reason: str, *, cause: str = "credit") -> 
 
 
 def charge_again(work: Work, line: FeeLine, reason: str, **changed: Any) -> bool:
-    """Credit a charge and add the right one. Return False if that has been done before."""
+    """Credit a charge and add the right one.
+
+    Returns False if that has been done before, or what was charged for has been undone.
+    """
+    if _credited_as(work.session, line) in ("undone", "reopened"):
+        return False
     credit(work, line, reason)
     return _add(work, {**_columns(line), **changed, "cause": f"again:{line.id}", "reason": reason})
 
@@ -227,8 +235,25 @@ def follow_person(work: Work, case: Case, reason: str) -> None:
     """Charge again if the name or address of the person who pays for the case has changed."""
     line = _find_current(work.session, case.id, _case_cause(work.session, case.id))
     payer = case.applicant.name, case.applicant.postal_address
-    if line and (line.firm_name, line.postal_address) != payer and due_for(work.session, case):
+    if (
+        line
+        and (line.firm_name, line.postal_address) != payer
+        and not _credited_as(work.session, line)
+    ):
         charge_again(work, line, reason, **applicant_as_payer(case))
+
+
+def _credited_as(session: Session, line: FeeLine) -> str | None:
+    """Return the `cause` that was given to `credit` for this charge, if it has been credited."""
+    with session.no_autoflush:
+        cause = session.scalar(select(FeeLine.cause).filter_by(credits=line.id))
+    return cause and cause.partition(":")[0]
+
+
+def _find_last(session: Session, case_id: str, item: str, order_number: str) -> FeeLine | None:
+    same = select(FeeLine).filter_by(case_id=case_id, item=item, order_number=order_number)
+    with session.no_autoflush:
+        return session.scalar(same.filter_by(credits=None).order_by(FeeLine.at.desc()).limit(1))
 
 
 def _find_current(session: Session, case_id: str, cause: str) -> FeeLine | None:
@@ -242,14 +267,9 @@ def _columns(line: FeeLine) -> dict[str, Any]:
 
 
 def _payer(session: Session, order: WorkOrder) -> FirmRef:
-    """Return the firm that placed the order, or the firm that it was merged into."""
+    """Return the firm that pays for the order, or the firm that it was merged into."""
     firm = order.placed_by or order.firm
     return session.scalar(select(current_firm(firm.firm_id, order.utility))) or firm
-
-
-def _cause(order: WorkOrder, offset: int = 0) -> str:
-    """Identify the newest entry of the order's log, or an earlier one."""
-    return f"order:{order.id}:{len(order.log) + offset}"
 
 
 def _was_handled(session: Session, case_id: str, until: datetime) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import Literal
 
 from services.cases.catalogue.orders import order_kinds
@@ -12,6 +12,7 @@ from services.cases.contract.operations.fees import (
     CorrectInvoiceLine,
     GetInvoiceBasis,
     GetPriceList,
+    ListOwnInvoiceLines,
     RemovePrice,
     WaiveInvoiceLine,
 )
@@ -37,7 +38,7 @@ from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
-from services.chassis.norway import start_of_day
+from services.chassis.norway import add_months, start_of_day
 
 
 def get_price_list(_request: GetPriceList, work: Work) -> PriceList:
@@ -75,11 +76,27 @@ def remove_price(request: RemovePrice, work: Work) -> PriceList:
 def get_invoice_basis(request: GetInvoiceBasis, work: Work) -> InvoiceBasis:
     """Return a page of a period's lines, and its sums. Raises InvalidRequest."""
     until = request.until or local_day(work.now)
-    since = request.since or until.replace(day=1)
+    return _invoice_basis(request, work, request.since or until.replace(day=1), until)
+
+
+def list_own_invoice_lines(request: ListOwnInvoiceLines, work: Work) -> InvoiceBasis:
+    """Return the caller's firm's lines, without staff's reasons and the client's name.
+
+    Both can have been shielded since. Raises InvalidRequest.
+    """
+    until = request.until or local_day(work.now)
+    found = _invoice_basis(request, work, request.since or add_months(until, -12), until)
+    hidden = {"reason": "", "client": ""}
+    return found.model_copy(update={"items": [x.model_copy(update=hidden) for x in found.items]})
+
+
+def _invoice_basis(
+    request: GetInvoiceBasis | ListOwnInvoiceLines, work: Work, since: date, until: date
+) -> InvoiceBasis:
     if until < since:
         raise InvalidRequest(errors=[FieldError(field="until", code="invoice_period_backwards")])
     end = start_of_day(until + timedelta(days=1))
-    period = store.in_period(work.actor.utility, start_of_day(since), end)
+    period = store.in_period(work.actor, start_of_day(since), end)
     after = cursors.read_time(request.cursor)
     rows = store.page_lines(work.session, period, after, request.limit + 1)
     shown, cursor = paginate(
@@ -101,7 +118,7 @@ def waive_invoice_line(request: WaiveInvoiceLine, work: Work) -> InvoiceLine:
     line = store.find_charge(work.session, work.actor.utility, request.line_id)
     if line is None:
         raise InvoiceLineNotFound
-    if charges.credit(work, line, request.reason):
+    if charges.credit(work, line, request.reason, cause="waived"):
         number = line.order_number or line.case_number
         facts = {"number": number, "amount_ore": line.amount_ore, "reason": request.reason}
         work.record("fee_waived", chain=f"utility:{line.utility}", facts=facts)
@@ -109,12 +126,16 @@ def waive_invoice_line(request: WaiveInvoiceLine, work: Work) -> InvoiceLine:
 
 
 def correct_invoice_line(request: CorrectInvoiceLine, work: Work) -> InvoiceLine:
-    """Raises InvoiceLineNotFound, and InvalidRequest if the charge is corrected already."""
+    """Raises InvoiceLineNotFound, and InvalidRequest for a charge that is corrected or undone."""
     line = store.find_charge(work.session, work.actor.utility, request.line_id)
     if line is None:
         raise InvoiceLineNotFound
-    payer = charges.applicant_as_payer(work.session.get_one(Case, line.case_id))
-    changed = {"amount_ore": request.amount_ore, **(payer if request.to_applicant else {})}
+    case = work.session.get_one(Case, line.case_id, with_for_update={"of": Case})
+    is_applicants = request.to_applicant or case.applicant.is_person
+    changed = {"amount_ore": request.amount_ore}
+    changed |= charges.applicant_as_payer(case) if is_applicants else {}
+    if request.to_applicant and line.kind == "order":
+        store.set_payer(work.session, case, line.order_number)
     if not charges.charge_again(work, line, request.reason, **changed):
         raise InvalidRequest(errors=[FieldError(field="amount_ore", code="line_corrected")])
     facts = request.model_dump(include={"amount_ore", "reason"})

@@ -9,6 +9,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.plugins import Change, Plugin
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.decisions import DecisionEvent
+from services.cases.contract.events.deficiencies import SupplementSent
 from services.cases.contract.events.life import RegistrationCorrected
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.fees import charges
@@ -30,7 +31,10 @@ class Fees(Plugin):
             charges.charge_case(case.work, row, change.at)
 
     def on_event(self, case: LockedCase, event: Event) -> None:
-        if isinstance(event, RegistrationCorrected):
+        if (
+            isinstance(event, RegistrationCorrected | SupplementSent)
+            and case.row.applicant.is_person
+        ):
             charges.follow_person(case.work, case.row, _NEW_PAYER)
 
     def event_fields(self, case: GuardedCase, event: type[CaseEvent]) -> dict[str, Any]:

@@ -6,11 +6,13 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, delete, func, select, tuple_
+from sqlalchemy import ColumnElement, delete, func, select, tuple_, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session, aliased
 
 from services.cases.fees.model import FeeLine, Price
+from services.cases.model import Case, WorkOrder
+from services.chassis.messages import Actor
 
 
 def list_prices(session: Session, utility: str) -> Sequence[Price]:
@@ -42,9 +44,18 @@ def get_credit(session: Session, line_id: str) -> FeeLine:
     return session.scalars(select(FeeLine).filter_by(credits=line_id)).one()
 
 
-def in_period(utility: str, start: datetime, end: datetime) -> ColumnElement[bool]:
-    """Return the condition for the utility's lines from `start` until just before `end`."""
-    return (FeeLine.utility == utility) & (FeeLine.at >= start) & (FeeLine.at < end)
+def set_payer(session: Session, case: Case, order_number: str) -> None:
+    """Let the applicant pay for an order, also if it is reopened and completed again."""
+    order = update(WorkOrder).filter_by(case_id=case.id, number=order_number)
+    session.execute(order.values(placed_by=case.firm))
+
+
+def in_period(actor: Actor, start: datetime, end: datetime) -> ColumnElement[bool]:
+    """Match the lines from `start` until just before `end`: the utility's, or a firm's own."""
+    period = (FeeLine.utility == actor.utility) & (FeeLine.at >= start) & (FeeLine.at < end)
+    if actor.audience == "contractor":
+        return period & (FeeLine.firm_orgnr == actor.firm_orgnr) & (FeeLine.firm_orgnr != "")
+    return period
 
 
 def page_lines(

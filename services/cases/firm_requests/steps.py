@@ -58,7 +58,7 @@ def settle(
         if outcome != "obsolete":
             granted = {"until": str(request.until)} if outcome == "granted" else {}
             case.note(f"time_{outcome}", {"reason": answer, **granted})
-        limit = time_limits.current(row.work_status, row.due_at, row.lapses_at)
+        limit = time_limits.current(row.work_status, row.due_at, row.lapses_at, row.work_due_at)
         case.emit(
             TimeRequestSettled,
             time_limit=request.kind,

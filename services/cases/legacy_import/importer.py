@@ -18,7 +18,6 @@ from services.cases.contract.types.decisions import DecisionView
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.legacy_cases import LegacyProblem
 from services.cases.contract.types.parties import FirmRef, PartyRight, PartyRole, PersonRef
-from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.legacy_rows import LegacyCase, Vocabulary, read_row
 from services.cases.domain.statuses import ENDED
@@ -224,7 +223,7 @@ class _Batch:
         case.set_form(_form(case_type, legacy))
         received, ended = start_of_day(legacy.received_on), _begin_of(legacy.ended_on)
         row.title, row.status = legacy.title, legacy.status
-        row.waiting_on = lifecycle.waiting_on(row.lifecycle, row.status)
+        case.update_turn()
         row.firm = self._firm(legacy)
         row.created_at = row.submitted_at = row.received_at = row.complete_at = received
         row.updated_at = ended or received

@@ -25,6 +25,7 @@ from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import (
     CaseClass,
+    DueKind,
     FirmTask,
     IntakeChannel,
     StaffChannel,
@@ -42,6 +43,7 @@ from services.cases.contract.types.parties import (
     PersonRef,
 )
 from services.cases.domain.effects import Effects, SentDrawings
+from services.cases.domain.endings import Ending
 from services.cases.domain.roles import Roles
 from services.cases.domain.transitions.base import EX_OFFICIO, LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
@@ -100,10 +102,7 @@ class Case(CaseOutcome, Base):
     title: Mapped[str]
     status: Mapped[Status] = mapped_column(Text)
     waiting_on: Mapped[WaitingOn] = mapped_column("ball", Text)
-    """The side that must act next.
-
-    Derived from the status, and stored so that lists can filter on it.
-    """
+    """The side that must act next. Like `due_at` and `due_kind`, derived by `case/turn.py`."""
     moves: Mapped[int]
     """Sequence number of the latest history entry."""
     version: Mapped[int]
@@ -167,6 +166,8 @@ class Case(CaseOutcome, Base):
     """What plugins store on the case, by key; see `PluginData` in `case/plugins.py`."""
     plugin_task: Mapped[FirmTask | None] = mapped_column(Text)
     """A task that a plugin has given the firm. Derived like `stage`, and stored for lists."""
+    order_task: Mapped[FirmTask | None] = mapped_column(Text)
+    """A task that follows from the case's orders. Derived by `case/turn.py`."""
     stage: Mapped[Stage | None] = mapped_column(Text)
     meaning: Mapped[Meaning | None] = mapped_column(Text)
     """What the approval means. Derived when the case is answered, and stored for lists."""
@@ -192,7 +193,16 @@ class Case(CaseOutcome, Base):
     received_at: Mapped[datetime | None]
     complete_at: Mapped[datetime | None]
     expected_by: Mapped[datetime | None]
+    estimated_by: Mapped[datetime | None]
     due_at: Mapped[datetime | None]
+    due_kind: Mapped[DueKind | None] = mapped_column(Text)
+    documentation_due_at: Mapped[datetime | None]
+    """The deadline for the final documentation, while it is the firm's turn."""
+    work_due_at: Mapped[datetime | None]
+    """The deadline for reporting work that has passed its planned end."""
+    chase_at: Mapped[datetime | None]
+    """When `chase_work` next looks at the case."""
+    ending: Mapped[Ending | None] = mapped_column(Json(Ending))
     asked_at: Mapped[datetime | None]
     """When the firm asked a question that is still unanswered."""
     firm_asked_at: Mapped[datetime | None]

@@ -180,6 +180,7 @@ INDEXES = (
             ("completed", text("completed_on IS NOT NULL")),
         )
     ),
+    Index("ix_case_chase", "chase_at", postgresql_where=TO_BE_BUILT),
     Index("ix_case_owing", "due_at", postgresql_where=OWING),
     Index("ix_case_repairs", "utility", "status", postgresql_where=text("lifecycle = 'repair'")),
     Index("ix_case_deemed_grants", "utility", postgresql_where=text("deemed_at IS NOT NULL")),

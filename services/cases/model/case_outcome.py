@@ -13,8 +13,10 @@ from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import Stage, Status
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.effects import Effects
+from services.cases.domain.endings import Ending
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED, IN_FORCE
+from services.chassis.norway import add_months
 
 _NO_EFFECTS = Effects()
 
@@ -31,11 +33,18 @@ class CaseOutcome:
         appeal_notice: Mapped[str | None]
         completed_on: Mapped[date | None]
         stored_effects: Mapped[Effects | None]
+        ending: Mapped[Ending | None]
 
     @property
     def effects(self) -> Effects:
         """What other cases do to this one; `effects/refresh.py` keeps it current."""
         return self.stored_effects or _NO_EFFECTS
+
+    @property
+    def closed_from(self) -> Status | None:
+        """The status that the case had, if it was closed because its permit ended."""
+        ending = self.ending
+        return ending.status_before if ending and ending.kind == "permit_ended" else None
 
     @property
     def has_decision(self) -> bool:
@@ -83,6 +92,10 @@ class CaseOutcome:
     @property
     def decided_at(self) -> datetime | None:
         return self.decision.decided_at if self.decision else None
+
+    def is_decision_old(self, now: datetime) -> bool:
+        """Return whether more than a year has passed since the decision."""
+        return add_months(local_day(self.decided_at or now), 12) < local_day(now)
 
     @property
     def appeal_until(self) -> datetime | None:

@@ -45,6 +45,7 @@ class WorkOrder(Base):
         Index("ix_work_order_case_id", "case_id"),
         Index("ix_work_order_calendar", "utility", "starts_at"),
         Index("ix_work_order_water", "utility", postgresql_where=text("water IS NOT NULL")),
+        Index("ix_work_order_unanswered", "starts_at", postgresql_where=text("status = 'sent'")),
         Index("ix_work_order_placed", "utility", "created_at"),
         Index("ix_work_order_firm", "utility", "firm_id", "starts_at"),
     )
@@ -74,7 +75,7 @@ class WorkOrder(Base):
     firm: Mapped[FirmRef] = mapped_column(Json(FirmRef))
     """The ordering firm with its name at the time, or the applicant once that firm has left."""
     placed_by: Mapped[FirmRef | None] = mapped_column(Json(FirmRef))
-    """The firm that placed the order and pays for it; None means `firm`."""
+    """The firm that pays for the order; None means `firm`."""
     contact: Mapped[PersonRef | None] = mapped_column(Json(PersonRef))
     kind: Mapped[OrderKind] = mapped_column(Text)
     status: Mapped[OrderStatus] = mapped_column(Text)
@@ -98,6 +99,8 @@ class WorkOrder(Base):
     water: Mapped[Literal["off", "left_off"] | None] = mapped_column(Text)
     """What `CaseOutage` derives for a shut-off, stored so that lists can filter on it."""
     wasted_trips: Mapped[int] = mapped_column(default=0)
+    reminded_at: Mapped[datetime | None]
+    """When the zone was last reminded to answer for the present window."""
     log: Mapped[list[OrderEntry]] = mapped_column(Json(list[OrderEntry]), default=list)
     created_at: Mapped[datetime]
 
@@ -111,6 +114,10 @@ class WorkOrder(Base):
         """Whether the work is to come and its case must wait. Water is always turned back on."""
         is_to_come = self.kind != "turn_on" and self.status in {*UPCOMING, "postponed"}
         return is_to_come and self.case_stage == "held"
+
+    def is_missed(self, now: datetime) -> bool:
+        """Return whether the order's window has passed without an answer from the zone."""
+        return self.status == "sent" and self.ends_at is not None and self.ends_at <= now
 
     def shows_suspension_to(self, actor: Actor) -> bool:
         """Return whether the firm is suspended, and the actor is staff."""

@@ -153,6 +153,7 @@ class LockedOrder(VisibleOrder):
             row.status = "sent"
         self._write("route", "")
         self.case.note("order_route", self.facts())
+        self.case.update_turn()
         self.emit(OrderRouted, zone_email=self.zone_email)
 
     def cancel_needless_turn_on(self, reason: str) -> None:
@@ -191,6 +192,7 @@ class LockedOrder(VisibleOrder):
         self.row.status, contact = "cancelled", self.row.contact
         self._write("cancel", reason)
         self.case.note("order_cancel", {**self.facts(), "reason": reason})
+        self.case.update_turn()
         self.emit(
             OrderCancelled,
             reason=reason,
@@ -234,7 +236,7 @@ class LockedOrder(VisibleOrder):
         self._write(action, reason, at)
         charges.record_order_action(self.work, self.case.row, self.row, action)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
-        self.case.update_waiting_on()
+        self.case.update_turn()
 
     def add_internal_note(self, text: str) -> None:
         """Add an internal note to the case, prefixed with the order's number."""
@@ -300,7 +302,7 @@ class LockedOrder(VisibleOrder):
         """Assign the booked time window and crew to the order."""
         row = self.row
         row.starts_at, row.ends_at = booked.at.starts_at, booked.at.ends_at
-        row.crew = booked.crew
+        row.crew, row.reminded_at = booked.crew, None
 
     @property
     def water(self) -> Water[Any]:

@@ -110,7 +110,7 @@ def place_urgent_turn_on(
     order = LockedOrder.place(case, request, number, for_firm=shut_off.firm)
     order.row.outage_ids = [shut_off.id]
     case.note("order_work", order.facts())
-    case.update_waiting_on()
+    case.update_turn()
     return order
 
 

@@ -32,7 +32,7 @@ _AFTER_APPEAL: dict[str, OwnerNews] = {
 }
 _AFTER_REVERSAL: dict[str, OwnerNews] = {
     "announced": "may_be_reversed",
-    "dropped": "stands",
+    "dropped": "not_reversed",
     "reversed": "set_aside",
 }
 _AFTER_EFFECT: dict[str, OwnerNews] = {

@@ -11,9 +11,11 @@ from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
+from services.cases.contract.events.life import PersonNotified
 from services.cases.contract.meanings import affected, redefined
 from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
 from services.cases.contract.types.parties import Confirmation, FirmRef
+from services.cases.domain.water import Water
 from services.cases.domain.withheld import Withheld
 from services.cases.store import (
     case_types,
@@ -27,7 +29,14 @@ from services.cases.store import (
 from services.chassis.messages import Actor, FieldError, InvalidRequest, Question
 
 
-def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Confirmation]) -> None:
+def apply(
+    case: LockedCase,
+    firm: FirmRef,
+    reason: str,
+    confirmations: list[Confirmation],
+    *,
+    former_pays: bool = False,
+) -> None:
     """Hand the case over, or start the firm's new application if the utility requires one.
 
     Raises ConfirmationMissing.
@@ -40,7 +49,9 @@ def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Conf
         _ensure_confirmed(confirmations)
         case.work.checks.ask(Question("items_withheld", _list_withheld_items(case)))
         recorded = [each.model_dump() for each in confirmations]
-        _hand_over(case, firm, {"reason": reason, "confirmations": recorded})
+        _hand_over(
+            case, firm, {"reason": reason, "confirmations": recorded}, former_pays=former_pays
+        )
 
 
 def eligible_firm(case: LockedCase, orgnr: str) -> FirmRef:
@@ -76,7 +87,9 @@ def _list_withheld_items(case: LockedCase) -> list[int]:
     return [x.number for x in items if x.state == "open" and withheld.hides_text(x.text)]
 
 
-def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
+def _hand_over(
+    case: LockedCase, firm: FirmRef, facts: dict[str, Any], *, former_pays: bool = False
+) -> None:
     """Make `firm` the applicant and store a snapshot for the previous firm.
 
     The case has no contact person until a user of the new firm takes that role.
@@ -84,6 +97,8 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
     case.refresh_names()
     row, work, previous, contact = case.row, case.work, case.row.firm, case.row.contact
     if row.applicant.is_person:
+        case.note("notify_of_transfer", {"to": firm.name})
+        case.emit(PersonNotified)
         case.note("attach_firm", {"to": firm.name, **facts})
         row.first_applicant = row.addressee
     else:
@@ -104,8 +119,19 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
     parties.copy_to_case(work.session, row)
     row.firm, row.contact, row.addressee = firm, None, None
     case.set_form(without_reference(row.roles, row.form))
-    orders.reassign_to_applicant(work.session, row, previous.firm_id)
-    case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])
+    moved = orders.reassign_to_applicant(
+        work.session, row, previous.firm_id, former_pays=former_pays
+    )
+    case.emit(
+        FirmChangedOnCase,
+        former=previous,
+        former_contact=contact,
+        reason=facts["reason"],
+        open_orders=moved,
+        former_pays_orders=former_pays,
+        due_at=row.due_at if row.due_kind == "reply" else None,
+        water_off=bool(Water(orders.list_of_case(work.session, row.id)).off),
+    )
 
 
 def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> None:

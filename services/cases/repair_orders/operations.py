@@ -10,13 +10,11 @@ from services.cases.catalogue.files import read_shared
 from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.errors import FirmNotApproved
-from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.operations.repair_orders import ListRepairOrders, LookUpRepairOrder
 from services.cases.contract.operations.staff_cases import IssueRepairOrder, SendAdvanceNotice
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.decisions import DecisionView
 from services.cases.contract.types.owners import RepairDemand, RepairOrderPage, RepairOrderRow
-from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import appeal_until, local_day
 from services.cases.model import Case
 from services.cases.repair_orders import order, store
@@ -53,7 +51,7 @@ def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
     store.TERMS.set(row, Terms(incident=request.incident, respond_by=request.respond_by))
     case.apply("send_advance_notice")
     row.caseworker = person = order.find_responsible(case)
-    _send_letter(case)
+    order.send_letter(case)
     if person and person.person_id != work.actor.user_id:
         order.assign(case, person)
     return case.view()
@@ -75,14 +73,14 @@ def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
         outcome="order",
         text=request.text,
         legal_basis=request.legal_basis,
-        decided_by=_author(case),
+        decided_by=order.author(case),
         decided_at=work.now,
         appeal_until=appeal_until(work.now, case.type.definition.appeal_weeks or 3),
         appeal_body=bodies.get(request.appeal_body),
     )
     case.start_appeal_period()
     order.update(case, repair_by=request.repair_by, appeal_body=request.appeal_body)
-    _send_letter(case)
+    order.send_letter(case)
     return case.view()
 
 
@@ -111,22 +109,6 @@ def look_up_repair_order(request: LookUpRepairOrder, work: Work) -> RepairDemand
 def _ensure_ahead(work: Work, field: str, day: date) -> None:
     if not timedelta() < day - local_day(work.now) <= MAX_AHEAD:
         raise InvalidRequest(errors=[FieldError(field=field, code="deadline_range")])
-
-
-def _author(case: LockedCase) -> PersonRef:
-    return PersonRef(person_id=case.actor.user_id, name=case.actor.name)
-
-
-def _send_letter(case: LockedCase) -> None:
-    case.emit(
-        RepairLetterOrdered,
-        repair=order.view(case.row),
-        description=case.row.by_role.get("description", ""),
-        zone=case.zone_contact,
-        decided_by=_author(case),
-        appeal_weeks=case.type.definition.appeal_weeks,
-        appeal_body=case.appeal_body,
-    )
 
 
 def _row(row: Case, today: date) -> RepairOrderRow:

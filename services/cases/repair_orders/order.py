@@ -11,13 +11,14 @@ from services.cases.case.sweeping import lock_as_system
 from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
 from services.cases.contract.events.life import CaseAssigned
+from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.types.owners import RepairDemand, RepairOrder
 from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.domain.deadlines import local_day
 from services.cases.model import Case
 from services.cases.repair_orders.rules import Terms
 from services.cases.repair_orders.store import TERMS
-from services.cases.store import documents, identity, orders
+from services.cases.store import cases, documents, identity, orders
 from services.chassis.db.work import Work
 from services.chassis.i18n import show_date
 from services.chassis.norway import end_of_day
@@ -42,7 +43,7 @@ def update(case: LockedCase, **changes: Any) -> None:
     TERMS.set(row, terms)
     row.expected_by = end_of_day(terms.due_on)
     row.stage = terms.stage(row.status, local_day(case.work.now))
-    case.update_waiting_on()
+    case.update_turn()
 
 
 def follow_notices(work: Work, row: Case, number: str) -> None:
@@ -96,6 +97,35 @@ def assign(case: LockedCase, person: PersonRef) -> None:
     case.row.caseworker = person
     case.note("assign", {"caseworker": person.name})
     case.emit(CaseAssigned, former=None, assigned_by=None)
+
+
+def author(case: LockedCase) -> PersonRef:
+    return PersonRef(person_id=case.actor.user_id, name=case.actor.name)
+
+
+def send_letter(case: LockedCase) -> None:
+    case.emit(
+        RepairLetterOrdered,
+        repair=view(case.row),
+        description=case.row.by_role.get("description", ""),
+        zone=case.zone_contact,
+        decided_by=author(case),
+        appeal_weeks=case.type.definition.appeal_weeks,
+        appeal_body=case.appeal_body,
+    )
+
+
+def reissue_notice(case: LockedCase) -> bool:
+    """Write the advance notice again with as long to comment, unless the case has moved on."""
+    row = case.row
+    if row.decision or row.earlier_decisions or row.status != "in_progress":
+        return False
+    steps = cases.list_history(case.work.session, row.id)
+    written = [x.at for x in steps if x.action in ("send_advance_notice", "reissue_letter")]
+    waited = local_day(case.work.now) - local_day(max(x for x in written if x < case.work.now))
+    update(case, respond_by=terms_of(row).respond_by + waited)
+    send_letter(case)
+    return True
 
 
 def view(row: Case) -> RepairOrder:

@@ -36,6 +36,9 @@ class RepairOrders(Plugin):
             order.follow_notices(case.work, case.row, next(iter(terms.notices.values())))
         order.update(case)
 
+    def reissue_letter(self, case: LockedCase) -> bool:
+        return TERMS.get(case.row) is not None and order.reissue_notice(case)
+
     def view_fields(self, case: GuardedCase) -> dict[str, Any]:
         if TERMS.get(case.row):
             water = {"water_off": order.is_water_off(case.work, case.row)}

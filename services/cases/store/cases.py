@@ -14,7 +14,6 @@ from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.parties import CaseLink, ZoneView
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
 from services.cases.domain.withheld import View, shown_to
 from services.cases.model import Case, CaseDocument, CaseHistory
 from services.cases.store.access import (
@@ -155,16 +154,6 @@ def lock_skipping_locked(session: Session, case_ids: Sequence[str]) -> Sequence[
         .with_for_update(skip_locked=True)
         .execution_options(populate_existing=True)
     ).all()
-
-
-def find_status_before_end(session: Session, case_id: str) -> Status | None:
-    """Return the status that a case had before it was closed, ignoring any later appeal."""
-    return session.scalar(
-        select(CaseHistory.status)
-        .where(CaseHistory.case_id == case_id, CaseHistory.status.not_in(APPEALED_OR_CLOSED))
-        .order_by(CaseHistory.sequence.desc())
-        .limit(1)
-    )
 
 
 def find_last_closing(session: Session, case_id: str) -> CaseHistory | None:

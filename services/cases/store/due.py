@@ -20,7 +20,7 @@ from services.cases.domain.lifecycle import statuses_waiting_on
 from services.cases.domain.order_moves import ABANDONED
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
-from services.cases.model.case_indexes import OWING
+from services.cases.model.case_indexes import OWING, TO_BE_BUILT
 from services.cases.store.firm_requests import has_time_request
 
 BATCH_SIZE = 50
@@ -35,7 +35,7 @@ def lock_interim_answers(session: Session, at: datetime) -> Sequence[Case]:
         select(Case)
         .where(
             Case.interim_due_at <= at,
-            Case.status.in_(statuses_waiting_on("utility") - {"submitted", "appealed"}),
+            Case.status.in_(statuses_waiting_on("utility") - {"submitted"}),
         )
         .order_by(Case.interim_due_at)
         .limit(BATCH_SIZE)
@@ -105,6 +105,27 @@ def lock_owing_documentation(session: Session, at: datetime) -> Sequence[Case]:
         .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
+
+
+def lock_work_to_chase(session: Session, at: datetime) -> Sequence[Case]:
+    """Lock the approved, uncompleted cases that are due a check against their planned end."""
+    is_due = Case.chase_at.is_(None) | (Case.chase_at <= at)
+    found = select(Case).where(TO_BE_BUILT, is_due, ~has_time_request(at)).limit(BATCH_SIZE)
+    return session.scalars(found.with_for_update(of=Case, skip_locked=True)).all()
+
+
+def lock_unanswered_orders(session: Session, at: datetime) -> list[tuple[WorkOrder, Case]]:
+    """Return the unanswered orders that are near or past and lack a reminder; lock their cases."""
+    has_passed_since = and_(WorkOrder.reminded_at < WorkOrder.ends_at, WorkOrder.ends_at <= at)
+    is_due = and_(
+        WorkOrder.status == "sent",
+        WorkOrder.starts_at <= at + timedelta(days=7),
+        WorkOrder.reminded_at.is_(None) | has_passed_since,
+    )
+    found = select(Case).where(Case.id.in_(select(WorkOrder.case_id).where(is_due)))
+    cases = {x.id: x for x in session.scalars(found.with_for_update(of=Case, skip_locked=True))}
+    orders = session.scalars(select(WorkOrder).where(is_due, WorkOrder.case_id.in_(cases)))
+    return [(order, cases[order.case_id]) for order in orders]
 
 
 def lock_duties(session: Session, at: datetime) -> list[tuple[Duty, Case]]:

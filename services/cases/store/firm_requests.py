@@ -46,6 +46,7 @@ def is_waiting(now: Now) -> ColumnElement[bool]:
             Case.status.in_((*APPROVED, "appealed")),
             Case.lapses_at < FirmRequest.expires_at,
         ),
+        and_(FirmRequest.kind == "work", Case.work_due_at < FirmRequest.expires_at),
         and_(~FOR_TIME, Case.status.not_in(ENDED), Case.firm_id == FirmRequest.applicant_id),
     )
     unanswered = and_(FirmRequest.state == "waiting", FirmRequest.expires_at > now)

@@ -42,8 +42,12 @@ def _conditions() -> dict[FirmTask, ColumnElement[bool]]:
     return {task: Case.plugin_task == task for task in get_args(FirmTask)} | {
         "question": Case.firm_asked_at.is_not(None),
         "deficiency": and_(firms_turn, Case.status == "information_requested"),
-        "correction": and_(firms_turn, Case.status.in_([*TO_BE_BUILT, "documentation_returned"])),
+        "correction": and_(
+            firms_turn, (Case.due_kind == "correction") | (Case.status == "documentation_returned")
+        ),
         "documentation": and_(firms_turn, Case.status == "completion_reported"),
+        "new_time": Case.order_task == "new_time",
+        "warn_neighbours": Case.order_task == "warn_neighbours",
         "work": and_(
             Case.status.in_(TO_BE_BUILT),
             Case.stage.is_distinct_from("held"),

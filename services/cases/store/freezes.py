@@ -12,8 +12,7 @@ from services.cases.contract.errors import FreezeNotFound
 from services.cases.contract.types.enums import Switch
 from services.cases.domain import freezes
 from services.cases.domain.guard_context import FirmRestrictions
-from services.cases.model import Case, FreezeWindow, Letter
-from services.cases.model.case_indexes import OWING
+from services.cases.model import Case, FreezeWindow
 from services.cases.store import exemptions
 from services.cases.store.cases import RelatedRows
 from services.cases.store.identity import STOPPED
@@ -86,41 +85,6 @@ def move_out_of_freezes(session: Session, utility: str, due_at: datetime) -> dat
         )
     )
     return freezes.moved_due(due_at, windows)
-
-
-def move_due_dates(work: Work, utility: str) -> int:
-    """Recompute open due dates after a freeze window changed, and return how many moved.
-
-    Due dates for final documentation only move later, never earlier than the firm was notified.
-    """
-    session, at = work.session, work.now
-    windows = list_windows(session, utility)
-    letters = session.execute(
-        select(Letter, Case)
-        .join(Case, Case.id == Letter.case_id)
-        .where(Letter.utility == utility, Letter.closed_at.is_(None))
-        .with_for_update()
-    ).all()
-    moved = 0
-    for letter, case in letters:
-        due_at = freezes.moved_due(letter.asked_due_at, windows)
-        if due_at == letter.due_at:
-            continue
-        letter.due_at = due_at
-        if case.due_at is not None:
-            work.refresh_now(case.updated_at)
-            case.due_at, case.updated_at = due_at, work.now
-            case.version += 1
-        moved += 1
-    owing = select(Case).where(OWING, Case.utility == utility, Case.due_at > at).with_for_update()
-    for case in session.scalars(owing):
-        later = freezes.moved_due(case.due_at, windows) if case.due_at else None
-        if later != case.due_at:
-            work.refresh_now(case.updated_at)
-            case.due_at, case.reminded_at, case.updated_at = later, None, work.now
-            case.version += 1
-            moved += 1
-    return moved
 
 
 def lock_changed(session: Session, at: datetime) -> list[FreezeWindow]:

@@ -13,7 +13,15 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 from services.cases.contract.types.approvals import Meaning
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.drafts import Edited
-from services.cases.contract.types.enums import CaseClass, FirmTask, Stage, Status, Texts, WaitingOn
+from services.cases.contract.types.enums import (
+    CaseClass,
+    DueKind,
+    FirmTask,
+    Stage,
+    Status,
+    Texts,
+    WaitingOn,
+)
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import ApplicantView, ClientView, FirmRef, PersonRef
 from services.cases.model import Case, CaseSeen, Zone, shown_names
@@ -48,7 +56,9 @@ class ListedCase(NamedTuple):
     current_caseworker_name: str | None
     submitted_at: datetime | None
     expected_by: datetime | None
+    estimated_by: datetime | None
     due_at: datetime | None
+    due_kind: DueKind | None
     asked_at: datetime | None
     updated_at: datetime
     version: int

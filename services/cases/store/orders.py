@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import UTC, date, datetime
 
-from sqlalchemy import ColumnElement, and_, func, or_, select, update
+from sqlalchemy import ColumnElement, and_, func, null, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.cases.contract.operations.orders import ListOrders
@@ -90,13 +90,13 @@ def list_between(work: Work, first: date, last: date, zone: str = "") -> Sequenc
     ).all()
 
 
-def reassign_to_applicant(session: Session, case: Case, firm_id: str) -> None:
-    """Reassign the open orders of a firm that has left the case to the applicant.
-
-    The firm that placed an order still pays for it.
-    """
+def reassign_to_applicant(
+    session: Session, case: Case, firm_id: str, *, former_pays: bool = True
+) -> list[str]:
+    """Give the applicant the open orders of a firm that has left, and return their numbers."""
     merged = select(KnownFirm.firm_id).filter_by(utility=case.utility, merged_into=firm_id)
-    session.execute(
+    payer = func.coalesce(WorkOrder.placed_by, WorkOrder.firm) if former_pays else null()
+    moved = session.scalars(
         update(WorkOrder)
         .where(
             WorkOrder.case_id == case.id,
@@ -107,9 +107,11 @@ def reassign_to_applicant(session: Session, case: Case, firm_id: str) -> None:
             firm_id=case.firm.firm_id,
             firm=case.firm,
             contact=case.contact,
-            placed_by=func.coalesce(WorkOrder.placed_by, WorkOrder.firm),
+            placed_by=payer,
         )
+        .returning(WorkOrder.number)
     )
+    return sorted(moved)
 
 
 def move_to_zone(session: Session, case_id: str, zone: str) -> None:

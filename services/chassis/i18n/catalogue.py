@@ -10,6 +10,7 @@ from typing import Any
 
 import yaml
 
+from services.chassis.i18n.citations import cite
 from services.chassis.i18n.language import LANGUAGES, Language
 
 Texts = Mapping[Language, Mapping[str, str]]
@@ -53,7 +54,7 @@ class Catalogue:
         """
         texts = self._texts[language]
         if key in texts:
-            return fill(texts[key], values)
+            return fill(cite(texts[key], language), values)
         if "count" in values and f"{key}.other" in texts:
             form = "one" if values["count"] == 1 else "other"
             return fill(texts[f"{key}.{form}"], values)

@@ -9,6 +9,7 @@ from typing import Literal
 import yaml
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
+from services.chassis.i18n.citations import ACTS, act_in_force, cite
 from services.chassis.messages import FieldError, InvalidRequest
 
 Texts = dict[Literal["nb", "nn", "en"], str]
@@ -48,11 +49,15 @@ class Bases(BaseModel):
         return self
 
 
-@lru_cache(maxsize=1)
 def table() -> Bases:
-    """Load and cache `legal_bases.yaml`."""
+    """Return `legal_bases.yaml`, with the citations of the forvaltningslov that is in force."""
+    return _load(act_in_force())
+
+
+@lru_cache(maxsize=2)
+def _load(act: int) -> Bases:
     source = Path(__file__).with_name("legal_bases.yaml").read_text(encoding="utf-8")
-    return Bases.model_validate(yaml.safe_load(source))
+    return Bases.model_validate(yaml.safe_load(cite(source, "nb").replace(ACTS[0], ACTS[act])))
 
 
 def offered() -> list[Basis]:

@@ -11,7 +11,7 @@ bases:
   - code: PERSONLIGE_FORHOLD
     restriction: UO
     law: LOV-1967-02-10
-    reference: fvl. § 19 andre ledd b, jf. offl. § 13 og fvl. § 13 første ledd nr. 1
+    reference: fvl. §[withheld_otherwise], jf. offl. § 13 og fvl. §[personal_secrets]
     title:
       nb: Noens personlige forhold
       nn: Personlege forhold
@@ -19,7 +19,7 @@ bases:
   - code: FORRETNINGSHEMMELIGHETER
     restriction: UO
     law: LOV-1967-02-10
-    reference: fvl. § 19 første ledd b, jf. offl. § 13 og fvl. § 13 første ledd nr. 2
+    reference: fvl. §[withheld_trade_secrets], jf. offl. § 13 og fvl. §[trade_secrets]
     title:
       nb: Andres forretningshemmeligheter
       nn: Forretningsløyndommane til andre
@@ -27,7 +27,7 @@ bases:
   - code: ORGANINTERNT
     restriction: UO
     law: LOV-1967-02-10
-    reference: fvl. § 18 a, jf. offl. § 14
+    reference: fvl. §[internal_documents], jf. offl. § 14
     title:
       nb: Utarbeidet for egen saksforberedelse
       nn: Utarbeidd for eiga saksførebuing
@@ -35,7 +35,7 @@ bases:
   - code: INNHENTET_UTENFRA
     restriction: UO
     law: LOV-1967-02-10
-    reference: fvl. § 18 b, jf. offl. § 15
+    reference: fvl. §[external_advice], jf. offl. § 15
     title:
       nb: Innhentet utenfra til intern saksforberedelse
       nn: Henta inn utanfrå til intern saksførebuing
@@ -43,7 +43,7 @@ bases:
   - code: LOVBRUDD
     restriction: UO
     law: LOV-2006-05-19-16
-    reference: offl. § 24 andre ledd, jf. fvl. § 19 andre ledd b
+    reference: offl. § 24 andre ledd, jf. fvl. §[withheld_otherwise]
     title:
       nb: Anmeldelse, rapport eller melding om lovbrudd
       nn: Melding, rapport eller anna dokument om lovbrot
@@ -51,7 +51,7 @@ bases:
   - code: SIKRING
     restriction: UO
     law: LOV-2006-05-19-16
-    reference: offl. § 24 tredje ledd, jf. fvl. § 19 andre ledd b
+    reference: offl. § 24 tredje ledd, jf. fvl. §[withheld_otherwise]
     title:
       nb: Innsyn vil lette straffbare handlinger eller utsette noen for fare
       nn: Innsyn vil lette straffbare handlingar eller utsetje nokon for fare
@@ -75,7 +75,7 @@ bases:
   - code: SIKKERHETSGRADERT
     restriction: B
     law: LOV-2018-06-01-24
-    reference: sikkerhetsloven § 5-4, jf. fvl. § 19 første ledd a og offl. § 13
+    reference: sikkerhetsloven § 5-4, jf. fvl. §[withheld_for_security] og offl. § 13
     title:
       nb: Sikkerhetsgradert informasjon
       nn: Tryggingsgradert informasjon

@@ -298,3 +298,14 @@ class LetterPosted(Event):
     sent_on: date | None
     by_id: str
     by_name: str
+
+
+class AccessRequestDue(Event):
+    """An access request is unanswered on its last day."""
+
+    aggregate_kind: ClassVar[str] = "access_request"
+    aggregate_field: ClassVar[str] = "request_id"
+
+    request_id: str
+    reference: str
+    due_on: date

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Literal
+
 from services.chassis.messages import Message
 from services.documents.contract.types import DocumentView
+
+Overtaken = Literal["case_changed", "date_passed"]
 
 
 class LetterToPost(Message):
@@ -13,6 +17,12 @@ class LetterToPost(Message):
     case_number: str
     name: str
     postal_address: str
+    overtaken: Overtaken | None = None
+    """Why a waiting letter is no longer true."""
+    is_replaceable: bool = False
+    """Whether it is overtaken, and `ReissueLetter` would write a true one."""
+    posted_to: str = ""
+    """The address that a sent letter went to, if it has been corrected since."""
 
 
 class LettersToPost(Message):
@@ -20,3 +30,10 @@ class LettersToPost(Message):
 
     items: list[LetterToPost]
     total: int
+
+
+class WaitingDocuments(Message):
+    """How much waits for staff in the documents service."""
+
+    letters_to_post: int
+    access_requests: int

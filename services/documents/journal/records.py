@@ -11,7 +11,7 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.documents.contract.types import RecordKind
 from services.documents.journal.store import records
-from services.documents.letters.records import compose, is_letter
+from services.documents.letters.records import compose, is_letter, promised_until
 from services.documents.store.cases import LockedCase
 
 DOCUMENT_KINDS: dict[RecordKind, str] = {
@@ -54,6 +54,8 @@ def add_records(
             received_on=record.received_on,
             private_party=event.applicant.is_person and not record.internal,
             posting="waiting" if is_letter(record, event) else None,
+            subject=record.subject,
+            promised_until=promised_until(record),
             kind=DOCUMENT_KINDS[composed.kind],
             record=composed.kind,
             source=record.source,

@@ -46,8 +46,8 @@ def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
     show = show_date if content.addressee else show_datetime  # staff register only the day
     received = show(content.received_at or content.dated, texts.language)
     body = [paragraph(texts("receipt.received", received=received, number=content.number))]
-    if content.expected_by is not None and content.expected_by > content.dated:
-        day = show_date(last_day(content.expected_by), texts.language)
+    if content.promised_until:
+        day = show_date(content.promised_until, texts.language)
         body.append(paragraph(texts("receipt.expected", day=day)))
     zone = content.contact and content.contact.name
     meanwhile = " ".join(before_answer(content.approval or BEFORE_MEANINGS, texts))
@@ -117,15 +117,17 @@ def interim(content: InterimContent, texts: BoundTexts) -> list[Block]:
     """Build an interim answer's body: the delay and the expected date (forvaltningsloven § 11
     a).
     """
-    expected = content.expected_by
+    expected = content.promised_until
     when = (
-        texts("interim.expected", day=show_date(last_day(expected), texts.language))
-        if expected and expected > content.dated
+        texts("interim.expected", day=show_date(expected, texts.language))
+        if expected
         else texts("interim.open")
     )
     received = show_date(content.received_at, texts.language)
     return [
-        paragraph(texts("interim.why", received=received)),
+        paragraph(
+            texts("interim.appeal" if content.is_appeal else "interim.why", received=received)
+        ),
         key_line(when),
         paragraph(texts("interim.nothing")),
     ]
@@ -212,7 +214,8 @@ def _appeal(content: DecisionContent | RepairOrderContent, texts: BoundTexts) ->
         limit = f"{limit} {until}" if content.appeal_anew else original_deadline
     body = content.appeal_body[texts.language] if content.appeal_body else None
     who = texts("decision.appeal_to", body=body) if body else texts("decision.appeal_who")
-    return [limit, texts("decision.appeal_how"), who, texts("decision.appeal_rights")]
+    how = f"{texts('decision.appeal_how')} {texts('decision.appeal_sent')}"
+    return [limit, how, who, texts("decision.appeal_rights")]
 
 
 def appeal(content: AppealContent, texts: BoundTexts) -> list[Block]:
@@ -307,8 +310,11 @@ def firm_decision(content: FirmDecisionContent, texts: BoundTexts) -> list[Block
     body = [key_line(texts(f"firm_decision.outcome.{content.decision}", firm=content.firm.name))]
     if words := paragraphs(content.words):
         body += [heading(texts(f"firm_decision.words.{content.decision}")), *words]
+    is_adverse = content.decision in ("rejected", "suspended")
+    appeal = framed(texts("decision.appeal_heading"), [texts("firm_decision.appeal")])
     return [
         *body,
+        *([appeal] if is_adverse else []),
         heading(texts("firm_decision.next")),
         paragraph(texts(f"firm_decision.then.{content.decision}")),
         paragraph(texts("firm_decision.questions")),

@@ -21,7 +21,7 @@ from services.cases.contract.events.deficiencies import (
     LetterExtended,
 )
 from services.cases.contract.events.endings import CaseClosedUnanswered
-from services.cases.contract.events.life import CaseReceived
+from services.cases.contract.events.life import ReceiptEvent
 from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.events.waiting import InterimAnswerGiven
 from services.documents.letters.content import (
@@ -56,7 +56,7 @@ def letter_of(
     return _LETTERS[type(event)](event, published_at, contact)
 
 
-def receipt_of(event: CaseReceived, contact: Contact, written_at: datetime) -> ReceiptContent:
+def receipt_of(event: ReceiptEvent, contact: Contact, written_at: datetime) -> ReceiptContent:
     """Build a receipt's data: a summary of the submission and the expected reply date."""
     return ReceiptContent(
         **_common_facts(event, written_at, contact),
@@ -196,6 +196,7 @@ def _interim(event: InterimAnswerGiven, _published_at: datetime, contact: Contac
     return InterimContent(
         **_common_facts(event, event.given_at, contact),
         received_at=event.received_at,
+        is_appeal=event.is_appeal,
         expected_by=event.expected_by,
     )
 

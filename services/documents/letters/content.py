@@ -15,9 +15,13 @@ from services.cases.contract.types.effects import CaseEffect
 from services.cases.contract.types.enums import Outcome, Severity, Texts
 from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import ClientView, FirmRef, ZoneView
-from services.chassis.i18n import Language
+from services.chassis.i18n import Language, last_day
 from services.chassis.messages.as_built import SurveyDeviation
 from services.documents.contract.types import FirmDecision, LetterKind
+
+
+def _day_ahead(deadline: datetime | None, dated: datetime) -> date | None:
+    return last_day(deadline) if deadline and deadline > dated else None
 
 
 class LetterContent(BaseModel):
@@ -57,6 +61,11 @@ class LetterContent(BaseModel):
         return f"{self.kind}.title"
 
     @property
+    def promised_until(self) -> date | None:
+        """The last day of the deadline or expected answer that the letter states."""
+        return None
+
+    @property
     def signature(self) -> str:
         """The name that signs the letter: the decision maker, or else the caseworker."""
         return self.signed_by or self.handled_by
@@ -76,6 +85,10 @@ class ReceiptContent(LetterContent):
     summary: list[tuple[Texts, str]]
     translations: dict[int, Texts] = {}
     """Translations of language-dependent values, keyed by their index in `summary`."""
+
+    @property
+    def promised_until(self) -> date | None:
+        return _day_ahead(self.expected_by, self.dated)
 
 
 class MissingPoint(BaseModel):
@@ -108,6 +121,10 @@ class DeficiencyContent(LetterContent):
     """The names of the enclosed files."""
     added_items: list[int] | None = None
     """The numbers of the new items if the letter was extended; None for the first letter."""
+
+    @property
+    def promised_until(self) -> date | None:
+        return last_day(self.due_at)
 
 
 class DecisionContent(LetterContent):
@@ -239,6 +256,10 @@ class AdvanceNoticeContent(LetterContent):
     text: str
     due_on: date
 
+    @property
+    def promised_until(self) -> date | None:
+        return self.due_on
+
 
 class RepairOrderContent(LetterContent):
     """The data of a repair order, which is a decision that can be appealed."""
@@ -254,6 +275,10 @@ class RepairOrderContent(LetterContent):
     appeal_body: Texts | None = None
     appeal_anew: ClassVar[bool] = True
 
+    @property
+    def promised_until(self) -> date | None:
+        return self.due_on
+
 
 class InterimContent(LetterContent):
     """The data of an interim answer, sent after a month (forvaltningsloven section 11 a)."""
@@ -262,7 +287,12 @@ class InterimContent(LetterContent):
     document_kind = "FORELOPIG_SVAR"
 
     received_at: datetime
+    is_appeal: bool = False
     expected_by: datetime | None
+
+    @property
+    def promised_until(self) -> date | None:
+        return _day_ahead(self.expected_by, self.dated)
 
 
 class FirmDecisionContent(LetterContent):

@@ -93,6 +93,7 @@ def enter(
         remind_at=work.now + REMIND_AFTER if is_awaited else None,
         by_post=letter.names_person,  # also their copy of the letter to the appeal body
         private_party=letter.names_person,
+        promised_until=letter.promised_until,
     )
     if letter.replaces:
         letters.replace_newest(work.session, case_id, letter.kind, document_id)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property, lru_cache
 from typing import Any
 
@@ -62,6 +63,7 @@ class Letter:
     """Whether this letter supersedes the case's latest letter of the same kind."""
     names_person: bool = False
     """Whether the case is a person's. The letter names them, even if it goes to the appeal body."""
+    promised_until: date | None = None
 
     @cached_property
     def pdf(self) -> bytes:
@@ -114,6 +116,7 @@ def compose(
         sheet,
         content.replaces,
         is_persons,
+        content.promised_until,
     )
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from services.cases.contract.events.case_event import CaseEvent
@@ -20,7 +20,7 @@ from services.documents.letters.typesetting import LAYOUT
 
 JOURNAL_LANGUAGE: Language = "nb"
 """The language of titles in the journal. The PDF is in the firm's language."""
-_FORMAL = ("announce_reversal", "reverse_decision")
+_FORMAL = ("announce_reversal", "reverse_decision", "overturn_decision", "reject_appeal")
 """The records that are letters to a firm too, since the law says what they must contain."""
 _CODES = ("ground", "notice_omitted")
 """The facts that choose a sentence of the letter."""
@@ -122,7 +122,7 @@ def compose(
         "page": texts("common.page"),
         "of": texts("common.of"),
     }
-    if is_letter(record, case) or record.subject in _FORMAL:
+    if is_letter(record, case) or _is_formal(record):
         sheet |= _as_letter(record, case, texts, utility) | letterhead_fields(letterhead)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
     journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))
@@ -135,6 +135,17 @@ def is_letter(record: CaseRecord, case: CaseEvent) -> bool:
     return has_text and case.applicant.is_person and not record.incoming
 
 
+def promised_until(record: CaseRecord) -> date | None:
+    """Return the deadline that the record states, unless that had passed when it was written."""
+    return (
+        record.until if record.until and record.until >= record.at.astimezone(OSLO).date() else None
+    )
+
+
+def _is_formal(record: CaseRecord) -> bool:
+    return record.subject in _FORMAL and not record.from_other_party
+
+
 def _as_letter(
     record: CaseRecord, case: CaseEvent, texts: BoundTexts, utility: str
 ) -> dict[str, Any]:
@@ -142,19 +153,22 @@ def _as_letter(
     body, language = _body(record, texts), texts.language
     if record.subject != "message":
         day = _translate(dict(record.facts).get("until", {}), language)
-        key = f"by_post.other_party.{record.subject}"
-        if not (record.from_other_party and catalogue().has(key)):
-            key = f"by_post.record.{record.subject}"
+        is_late = record.until and not promised_until(record)
+        variant = "other_party" if record.from_other_party else "late" if is_late else "record"
+        key = f"by_post.{variant}.{record.subject}"
+        key = key if catalogue().has(key) else f"by_post.record.{record.subject}"
         body.insert(0, bodies.paragraph(texts(key, day=day)))
-    if record.subject in _FORMAL:
+    if _is_formal(record):
         codes = [f"{x}.{code[JOURNAL_LANGUAGE]}" for x, code in record.facts if x in _CODES]
-        body += [bodies.paragraph(texts(f"reversal.{each}")) for each in (*codes, record.subject)]
+        body += [bodies.paragraph(texts(f"formal.{each}")) for each in (*codes, record.subject)]
     references = {
         "common.number": case.number,
         "common.date": show_date(record.at, language),
         "common.type": _translate(case.type_title, language),
         "common.place": "; ".join(case.properties) or case.place,
     }
+    facts = {name: _translate(value, language) for name, value in record.facts}
+    references |= {f"record.fact.{name}": facts.get(name, "") for name in ("to", "appeal_body")}
     return {
         "by_post": case.applicant.is_person,
         "recipient": [case.applicant.name, *postal_lines(case.applicant.postal_address)],

@@ -30,7 +30,7 @@ deficiency:
   - {<<: *letter, added_items: [], enclosures: [kart.pdf]}
 interim:
   - {}
-  - {expected_by: null}
+  - {expected_by: null, is_appeal: true}
 decision:
   - outcome: approved
     legal_basis: *written

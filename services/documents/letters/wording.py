@@ -9,6 +9,7 @@ from typing import Any
 
 from services.chassis.i18n import BoundTexts, Catalogue, Language
 from services.chassis.i18n.catalogue import fill, read_texts
+from services.chassis.i18n.citations import act_in_force, cite
 from services.chassis.messages.wording import EditableText, TextRole
 from services.chassis.wording import editable_text, usable
 from services.documents.letters.content import CONTENTS, LetterContent
@@ -32,26 +33,29 @@ FIXED = (
 )
 """Labels in tables and in the letterhead. They and the file names are not editable."""
 _HEADINGS = ("firm_decision.next", "firm_decision.words")
+_STATUTORY = ("decision.appeal_", "firm_decision.appeal")
 _OF_FIRM = frozenset({"utility", "firm"})
 _OF_CASE = _OF_FIRM | {"number", "type", "place"}
 
 
-@lru_cache(maxsize=64)
 def editable_texts(kind: str, language: Language) -> Sequence[EditableText]:
     """Return a letter's editable texts; none for an unknown kind.
 
     A title gets no placeholders, because it is shown in the public journal.
     """
-    if kind not in CONTENTS:
-        return ()
+    return _editable_texts(kind, language, act_in_force()) if kind in CONTENTS else ()
+
+
+@lru_cache(maxsize=128)
+def _editable_texts(kind: str, language: Language, _act: int) -> Sequence[EditableText]:
     general = _OF_FIRM if kind == "firm_decision" else _OF_CASE
     return tuple(
         editable_text(
             name,
             role := _role(name),
-            default,
+            cite(default, language),
             extra=general if role == "paragraph" else (),
-            statutory=name.startswith("decision.appeal_") and role == "paragraph",
+            statutory=name.startswith(_STATUTORY) and role == "paragraph",
         )
         for name, default in read_texts(TEXTS / language / "letters.yaml")
         if name.startswith(f"{kind}.") and not _is_under(name, (*FIXED, f"{kind}.filename"))

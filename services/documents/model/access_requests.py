@@ -29,6 +29,8 @@ class AccessRequest(Base):
     language: Mapped[str]
     received_on: Mapped[date]
     due_on: Mapped[date]
+    reminded_of: Mapped[date | None]
+    """The `due_on` that staff were last reminded of."""
     registered_by: Mapped[str]
     answered_at: Mapped[datetime | None]
     answered_by: Mapped[str] = mapped_column(default="")

@@ -217,6 +217,12 @@ class Document(Base):
     """The day of receipt of what staff registered; `sent_at` is then when they did."""
     posting: Mapped[Posting | None]
     posted_on: Mapped[date | None]
+    posted_to: Mapped[str | None]
+    """The postal address that the recipient had when the letter was marked as sent."""
+    promised_until: Mapped[date | None]
+    """The last day of the deadline or expected answer that a letter states."""
+    subject: Mapped[str | None]
+    """The `CaseRecord.subject` of a generated entry."""
     record: Mapped[RecordKind | None]
     """What the entry records, if its PDF is generated from something written in the portal."""
     source: Mapped[str | None]

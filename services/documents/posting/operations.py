@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from services.chassis.clock import OSLO
 from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Busy, FieldError, InvalidRequest, Nothing
 from services.documents.contract.errors import NotAccepted
 from services.documents.contract.events import LetterPosted
 from services.documents.contract.operations.posting import (
+    CountWaitingDocuments,
     ListLettersToPost,
     PrintLetters,
     RecordPosting,
 )
-from services.documents.contract.posting import LettersToPost, LetterToPost
+from services.documents.contract.posting import LettersToPost, LetterToPost, WaitingDocuments
 from services.documents.contract.types import BoundFiles
 from services.documents.inspection.concurrency import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed
-from services.documents.posting import cover
+from services.documents.model import CaseAccess, Document
+from services.documents.posting import cover, overtaken
 from services.documents.previews.merging import append_sheet, bind, count_pages, gather
 from services.documents.store import posting
 from services.documents.store.files import staging_file
@@ -27,16 +31,34 @@ def list_letters_to_post(request: ListLettersToPost, work: Work) -> LettersToPos
     rows = posting.list_letters(
         work.session, work.actor.utility, request.posting, request.case_id, request.limit
     )
-    items = [
-        LetterToPost(
-            document=document.view(),
-            case_number=case.number or "",
-            name=case.private_party or "",
-            postal_address=case.postal_address or "",
-        )
-        for document, case, _total in rows
-    ]
+    waiting = {case.case_id for document, case, _total in rows if document.posting == "waiting"}
+    entries = posting.list_generated(work.session, waiting) if waiting else ()
+    items = [_to_post(work, document, case, entries) for document, case, _total in rows]
     return LettersToPost(items=items, total=rows[0][2] if rows else 0)
+
+
+def _to_post(
+    work: Work, row: Document, case: CaseAccess, entries: Sequence[Document]
+) -> LetterToPost:
+    own = [each for each in entries if each.case_id == case.case_id]
+    today = work.now.astimezone(OSLO).date()
+    why = overtaken.find(row, case.status, own, today) if row.posting == "waiting" else None
+    return LetterToPost(
+        document=row.view(),
+        case_number=case.number or "",
+        name=case.private_party or "",
+        postal_address=case.postal_address or "",
+        overtaken=why,
+        is_replaceable=bool(why)
+        and case.is_persons
+        and overtaken.is_replaceable(row, case.status, own),
+        posted_to="" if row.posted_to == case.postal_address else row.posted_to or "",
+    )
+
+
+@autocommit
+def count_waiting_documents(_request: CountWaitingDocuments, work: Work) -> WaitingDocuments:
+    return posting.count_waiting(work.session, work.actor.utility)
 
 
 def print_letters(request: PrintLetters, work: Work) -> BoundFiles:
@@ -82,5 +104,6 @@ def record_posting(request: RecordPosting, work: Work) -> Nothing:
                 by_name=actor.name,
             )
             work.emit(posted)
+        row.posted_to = (row.posted_to or case.postal_address) if sent_on else None
         row.posting, row.posted_on = request.posting, sent_on
     return Nothing()

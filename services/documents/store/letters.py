@@ -39,12 +39,13 @@ WITH journal AS (
 INSERT INTO document (
     id, utility, case_id, journal_type, filename, title, dated_on, kind, letter, uploader_id,
     uploader_name, created_at, sent_at, journal_number, state, size, sha256, media_type,
-    inspected_at, attempts, leased_until, shielding_revision, remind_at, private_party, posting)
+    inspected_at, attempts, leased_until, shielding_revision, remind_at, private_party, posting,
+    promised_until)
 VALUES (
     %(id)s, %(utility)s, %(case_id)s, 'U', %(filename)s, %(title)s, %(dated_on)s, %(kind)s,
     %(letter)s, '', %(sender)s, %(at)s, %(at)s, (SELECT number FROM journal), 'accepted',
     %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0, %(remind_at)s,
-    %(private_party)s, CASE WHEN %(by_post)s THEN 'waiting' END)
+    %(private_party)s, CASE WHEN %(by_post)s THEN 'waiting' END, %(promised_until)s)
 RETURNING journal_number
 """
 

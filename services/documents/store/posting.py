@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import ColumnElement, Row, func, select, update
-from sqlalchemy.orm import Session
+from sqlalchemy import Row, func, select, update
+from sqlalchemy.orm import Session, load_only
 
 from services.documents.contract.errors import DocumentNotFound
+from services.documents.contract.posting import WaitingDocuments
 from services.documents.contract.types import Posting
-from services.documents.model import CaseAccess, Document
+from services.documents.model import AccessRequest, CaseAccess, Document
 
 _WITH_CASE = select(Document, CaseAccess).join(CaseAccess, CaseAccess.case_id == Document.case_id)
 
@@ -30,6 +31,29 @@ def list_letters(
     return session.execute(found.limit(limit)).all()
 
 
+def list_generated(session: Session, case_ids: Collection[str]) -> Sequence[Document]:
+    """List the cases' letters and generated entries, with only their kind and time loaded."""
+    kind = Document.letter, Document.subject
+    found = select(Document).where(Document.case_id.in_(case_ids), func.coalesce(*kind) != "")
+    return session.scalars(
+        found.options(load_only(Document.case_id, Document.created_at, *kind))
+    ).all()
+
+
+def count_waiting(session: Session, utility: str) -> WaitingDocuments:
+    letters = select(func.count()).where(
+        Document.utility == utility,
+        Document.posting == "waiting",
+        Document.state != "rejected",
+        Document.replaced_by.is_(None),
+    )
+    requests = select(func.count()).where(
+        AccessRequest.utility == utility, AccessRequest.answered_at.is_(None)
+    )
+    counts = session.execute(select(letters.scalar_subquery(), requests.scalar_subquery())).one()
+    return WaitingDocuments(letters_to_post=counts[0], access_requests=counts[1])
+
+
 def lock_letters(
     session: Session, utility: str, ids: Collection[str]
 ) -> Sequence[Row[Document, CaseAccess]]:
@@ -46,9 +70,9 @@ def lock_letters(
     return found
 
 
-def drop_waiting(session: Session, case_id: str, *which: ColumnElement[bool]) -> None:
-    """Mark the case's waiting letters, or some of them, as not needed."""
-    waiting = update(Document).filter_by(case_id=case_id, posting="waiting").where(*which)
+def drop_waiting(session: Session, case_id: str) -> None:
+    """Mark the case's waiting letters as not needed."""
+    waiting = update(Document).filter_by(case_id=case_id, posting="waiting")
     session.execute(waiting.values(posting="not_needed"))
 
 

@@ -309,20 +309,23 @@ NOTIFICATIONS = (
         firms_on_case.FirmChangedOnCase,
         "case_given_away",
         _former_firm,
-        case_values.reason,
+        case_values.orders_handed_over,
     ),
     Notification(
         firms_on_case.FirmChangedOnCase,
         "case_taken_over",
         lambda event: [capacities.firm(event.firm.firm_id)],
-        lambda event, _language: {"former": event.former.name, "reason": event.reason},
+        lambda event, language: {
+            "former": event.former.name,
+            **case_values.handover(event, language),
+        },
         when=lambda event: event.former != NO_FIRM,
     ),
     Notification(
         firms_on_case.FirmChangedOnCase,
         "case_attached",
         lambda event: [capacities.firm(event.firm.firm_id)],
-        case_values.reason,
+        case_values.handover,
         when=lambda event: event.former == NO_FIRM,
     ),
     Notification(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.contract.events import completion, duties
+from services.cases.contract.events import completion, duties, waiting
 from services.chassis.i18n import Language, last_day, show_date, show_deadline
 from services.notify.delivery.messages import case_values
 from services.notify.delivery.messages.case_values import Words
@@ -160,6 +160,14 @@ COMPLETION_NOTIFICATIONS = (
         when=lambda event: event.late,
         while_status=lambda event: event.status,
     ),
+    Notification(
+        waiting.WorkReminded,
+        "work_reminder",
+        firm,
+        lambda event, language: {"deadline": case_values.deadline("work", event.due_at, language)},
+        while_status=lambda event: event.status,
+    ),
+    Notification(waiting.WorkReminded, "work_late", caseworker, when=lambda event: event.late),
     Notification(
         duties.DutyReminded, "duty_reminder", contact, duty, when=lambda event: not event.late
     ),

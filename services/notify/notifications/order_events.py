@@ -17,6 +17,7 @@ from services.notify.notifications.case_events import Notification, Recipients, 
 def zone(
     event: orders.OrderPlaced
     | orders.OrderRouted
+    | orders.OrderUnanswered
     | orders.OrderCancelled
     | orders.UrgentOrderRegistered
     | CaseAffected,
@@ -102,6 +103,12 @@ def order_of_firm(event: orders.OrderEvent, language: Language) -> Words:
     return {**order(event, language), "firm": event.order.firm.name}
 
 
+def unanswered_order(event: orders.OrderUnanswered, language: Language) -> Words:
+    """Return `order_of_firm`, with what the zone must do."""
+    why = word("order.passed" if event.late else "order.near", language)
+    return {**order_of_firm(event, language), "why": why}
+
+
 CALLED_OFF_BECAUSE = {
     "closed": "order.called_off.closed",
     "completion_reported": "order.called_off.done",
@@ -148,6 +155,8 @@ ORDER_NOTIFICATIONS = (
         when=lambda event: event.changed,
     ),
     Notification(orders.OrderRouted, "order_placed", zone, order_of_firm),
+    Notification(orders.OrderUnanswered, "order_unanswered", zone, unanswered_order),
+    Notification(orders.OrderUnanswered, "order_missed", orderer, order, lambda event: event.late),
     Notification(
         orders.OrderCancelled,
         "order_cancelled",

@@ -8,8 +8,9 @@ from services.cases.contract.events.firm_requests import (
     TimeRequested,
     TimeRequestSettled,
 )
-from services.chassis.i18n import Language, last_day, show_date
+from services.chassis.i18n import Language, show_date
 from services.notify.delivery import capacities, links
+from services.notify.delivery.messages import case_values
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
 from services.notify.notifications.case_events import Notification, Recipients, firm, handlers
@@ -34,10 +35,9 @@ def _outcome(event: TimeRequestSettled | TakeoverSettled, language: Language) ->
 
 
 def _time_answer(event: TimeRequestSettled, language: Language) -> Words:
-    deadline = ""
-    if event.due_at:
-        day = show_date(last_day(event.due_at), language)
-        deadline = word(f"request.deadline.{event.time_limit}", language, day=day)
+    deadline = (
+        case_values.deadline(event.time_limit, event.due_at, language) if event.due_at else ""
+    )
     return {**_outcome(event, language), "deadline": deadline, "reason": event.reason}
 
 

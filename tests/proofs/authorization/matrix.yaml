@@ -158,6 +158,8 @@
     GET /api/v1/fitters:
     GET /api/v1/case-invitations:
     GET /api/v1/firm-requests:
+    GET /api/v1/invoice-lines:
+    GET /api/v1/invoice-lines.csv:
     GET /api/v1/firm/qualifications:
     GET /api/v1/firm/utilities:
     GET /api/v1/former-cases:
@@ -172,6 +174,7 @@
     GET /saker/ny:
     GET /saker/invitasjoner:
     GET /foresporsler:
+    GET /gebyrer:
     GET /foresporsler/overta:
     GET /foretaket:
     GET /foretaket/kompetanse:
@@ -2109,6 +2112,7 @@
   in: [caseworker, approver, neighbour]
   else: 403
   routes:
+    POST /brev-til-post/erstatt: {form: {}}
     GET /ny-sak:
     GET /ny-sak/{code}: {with: {code: paper_type}}
     POST /ny-sak/{code}: {with: {code: paper_type}, form: {}}
@@ -2120,6 +2124,7 @@
   404: [neighbour]
   else: 403
   routes:
+    POST /api/v1/operator/cases/{case_id}/reissue-letter: {body: {letter: receipt}}
     GET /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}}
     POST /saker/{case_id}/fra-sokeren/{action}: {with: {action: applicants_action}, form: {text: Uenig, received_on: "2020-01-15"}}
     POST /api/v1/operator/registered-cases/{case_id}/corrections: {body: {name: Pia Eier, reason: Feil navn}}

@@ -60,7 +60,7 @@ SAID: dict[str, Any] = {
     "respond_by": date(2099, 1, 1),
     "ground": "invalid",
     "zone": "fordeling",
-    "letter": "Vi sender klagen til dere.",
+    "letter": "receipt",
 }
 ABOUT_A_CASE = [
     spec

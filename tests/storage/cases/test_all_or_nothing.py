@@ -10,6 +10,7 @@ import pytest
 from services.cases.contract.operations.appeals import (
     AdmitAppeal,
     AppealDecision,
+    ConfirmTimely,
     OverturnDecision,
     PrepareAppeal,
     RejectAppeal,
@@ -171,6 +172,7 @@ def test_actions_on_a_sent_letter_are_atomic(careful: FaultInjectingDriver, driv
     "check_item",
     "deliver_completion",
     "order_cancel",
+    "remind_of_work",
     "remind_of_documentation",
     "deliver_final_documentation",
     "return_documentation",
@@ -182,6 +184,8 @@ def test_actions_from_approval_to_completion_are_atomic(
     case_id = driver.assigned().case_id
     careful.request(AcceptNotice(case_id=case_id), CASEWORKER)
     careful.request(ReportStart(case_id=case_id), FIRM)
+    driver.later(days=300)
+    careful.run_task("chase_work")
     urgent = OrderDetails(description="Lekkasje")
     order = PlaceOrder(case_id=case_id, kind="shut_off", urgent=True, details=urgent)
     careful.request(order, FIRM)
@@ -258,6 +262,7 @@ def test_obligation_actions_are_atomic(careful: FaultInjectingDriver, driver: Dr
     "appeal",
     "withdraw_appeal",
     "reject_appeal",
+    "confirm_timely",
     "admit_appeal",
     "prepare_appeal",
     "send_on_appeal",
@@ -279,7 +284,7 @@ def test_appeal_actions_are_atomic(careful: FaultInjectingDriver, driver: Driver
     careful.request(SendOnAppeal(**named), CASEWORKER)
     careful.request(UpholdDecision(**named), CASEWORKER)
     careful.request(appeal, FIRM)
-    careful.request(AdmitAppeal(**named), APPROVER)
+    careful.request(ConfirmTimely(**named), CASEWORKER)
     assert careful.request(OverturnDecision(**named), APPROVER).status == "in_progress"
 
 

@@ -173,7 +173,7 @@ def _requests(case: CaseView, dice: Random) -> dict[str, Request[Any]]:
         "approve_documentation": ApproveDocumentation(case_id=case_id, sure=True),
         "extend": ExtendCase(
             case_id=case_id,
-            until=((case.expected_by or clock.now()) + timedelta(days=30)).date(),
+            until=(max(case.expected_by or clock.now(), clock.now()) + timedelta(days=30)).date(),
             reason="Mange saker",
         ),
     }

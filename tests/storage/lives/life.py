@@ -46,6 +46,7 @@ from tests.support.arkivmelding import receipt
 from tests.support.markers import text_of
 
 HANDLED = ("in_progress", "supplemented", "awaiting_approval")
+OPEN = ("sent", "accepted", "planned", "postponed")
 DAYS = (date(2027, 1, 19), date(2027, 1, 21), date(2027, 1, 26))
 
 
@@ -101,12 +102,15 @@ class Life:
 
     def links(self, case_id=None):
         """Return the secrets of the links that a case's owner has been sent."""
-        return [
-            unseal(each.data["sealed"], os.environ["SEAL_PRIVATE_KEY"])
+        return list(self.recipients(case_id))
+
+    def recipients(self, case_id=None):
+        return {
+            unseal(each.data["sealed"], os.environ["SEAL_PRIVATE_KEY"]): each.data["recipient"]
             for each in self.town.portal.events
             if each.type == OwnerLinkIssued.type_name()
             and each.aggregate == (case_id or self.town.case_id)
-        ]
+        }
 
     def ask_owner(self, who, email="eier@liv.example"):
         self.do(who, SendOwnerLink(**self.on, email=email))
@@ -117,9 +121,8 @@ class Life:
     def answer_as_owner(self, confirms):
         texts = [] if confirms else [self.model.write("objection", "owner")]
         reason = "".join(map(str, texts))
-        self.do(
-            "c", AnswerAsOwner(secret=self.links()[-1], confirms=confirms, reason=reason), *texts
-        )
+        *_, secret = (x for x, to in self.recipients().items() if to not in self.model.objectors)
+        self.do("c", AnswerAsOwner(secret=secret, confirms=confirms, reason=reason), *texts)
         given = OwnerAnswer(self.model.owner_contact, self.model.subject, *texts or [None])
         self.model.owner_answers.append(given)
 
@@ -223,10 +226,13 @@ class Life:
     def _party_id(self, firm):
         return next(x.party_id for x in self.case.parties if x.firm.orgnr == ORGNRS[firm])
 
-    def transfer(self, firm):
-        model = self.model
+    def transfer(self, firm, **terms):
+        model, orders = self.model, self.case.orders
         confirmed = [{"side": side, "by": "Leder", "how": "phone"} for side in ("former", "new")]
-        self.explain("approver", TransferCase, orgnr=ORGNRS[firm], confirmations=confirmed)
+        self.explain("approver", TransferCase, orgnr=ORGNRS[firm], confirmations=confirmed, **terms)
+        if not terms.get("former_pays_orders"):
+            own = [x for x in orders if x.firm.orgnr == ORGNRS[model.applicant]]
+            model.payers |= {x.number: firm for x in own if x.status in OPEN}
         model.former[model.applicant], model.applicant = len(model.texts), firm
         model.former.pop(firm, None)
         self._ask_owner_again()
@@ -236,14 +242,15 @@ class Life:
 
     def order(self, firm, kind, day):
         text = self.model.write("order", firm)
-        details = {"description": str(text), "dimension": "32 PE", "on_site": "Ada 90000100"}
+        own = text.number  # an order that repeats a shielded one is shielded too
+        details = {"description": str(text), "dimension": "32 PE", "on_site": f"Ada 9000{own:04}"}
         details |= {"permit": "yes", "fee": "yes", "affected": {"who": "Naboene"}}
         times = {"wanted": WantedTime(day=day, from_=time(8))}
         if kind == "shut_off":
             times["turn_on"] = WantedTime(day=day, from_=time(12))
         self.do(firm, PlaceOrder(**self.on, kind=kind, details=details, **times), text)
         for order in self.case.orders:
-            self.model.placed_by.setdefault(order.number, firm)
+            self.model.payers.setdefault(order.number, firm)
 
     def accept(self, order):
         self.do("staff", AcceptOrder(order_id=order.order_id))

@@ -57,7 +57,8 @@ class Model:
     shielded: dict[str, str] = field(default_factory=dict)
     """The scope of each shielded entry."""
     locked_out: set[str] = field(default_factory=set)
-    placed_by: dict[str, str] = field(default_factory=dict)
+    payers: dict[str, str] = field(default_factory=dict)
+    """The firm that pays for each order."""
     decided_on: set[Text] = field(default_factory=set)
     """The answers that a decision may have, and that the applicant retains with it."""
     for_owner: set[Text] = field(default_factory=set)
@@ -84,6 +85,12 @@ class Model:
             return "objected"
         confirmed = OwnerAnswer(self.owner_contact, self.subject, None)
         return "confirmed" if own[-1:] == [confirmed] else "waiting"
+
+    @property
+    def objectors(self):
+        """The replaced recipients whose last answer was an objection. Their links stay valid."""
+        last = {each.recipient: each.objection for each in self.owner_answers}
+        return {to for to, objection in last.items() if objection and to != self.owner_contact}
 
     def write(self, kind, author):
         text = Text(len(self.texts) + 1, kind, author, readers={self.applicant, *self.parties})

@@ -174,6 +174,9 @@ class Portal:
         self._start()
         self.set_clock(START + timedelta(minutes=2))
 
+    def owner(self, service):
+        return self._owners[service]
+
     def sql(self, service, statement):
         with self._owners[service].begin() as connection:
             result = connection.exec_driver_sql(statement.replace("%", "%%"))

@@ -45,10 +45,10 @@ def applicant_reads_its_case(life):
         assert not [x for x in shown if model.secrecy(firm, x)], "the case shows a secret"
 
 
-def placer_pays(life):
+def right_firm_pays(life):
     for line in life.call("staff", GetInvoiceBasis(since=clock.today(), until=clock.today())).items:
         if line.order_number:
-            assert line.firm_orgnr == ORGNRS[life.model.placed_by[line.order_number]], "wrong payer"
+            assert line.firm_orgnr == ORGNRS[life.model.payers[line.order_number]], "wrong payer"
         assert line.firm_orgnr == ORGNRS["a"] or not line.own_reference, "another firm's reference"
 
 
@@ -118,13 +118,13 @@ def disposal_reaches_every_service(life):
 
 def owner_reads_only_the_work_and_the_outcome(life):
     model = life.model
-    for at, secret in enumerate(life.links()):
+    for at, (secret, to) in enumerate(life.recipients().items()):
         page = life.town.get("public", f"/eier/{secret}")
-        is_valid = at >= model.revoked_links and not model.is_disposed
+        is_valid = (at >= model.revoked_links or to in model.objectors) and not model.is_disposed
         assert page.status_code == (200 if is_valid else 404)
         assert PRIVATE not in page.text
         for text in model.found_in(page.text):
-            own = [x.objection for x in model.owner_answers if x.recipient == model.owner_contact]
+            own = [x.objection for x in model.owner_answers if x.recipient == to]
             assert text.kind in ("decision", "condition", "description") or text in {
                 *own,
                 *model.for_owner,
@@ -164,7 +164,7 @@ PROMISES = (
     repairs_and_swaps_follow_their_notices,
     answers_are_unchanged,
     applicant_reads_its_case,
-    placer_pays,
+    right_firm_pays,
     notices_match_orders,
     feeds_replay,
     calendar_ends_with_access,

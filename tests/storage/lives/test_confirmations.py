@@ -21,6 +21,7 @@ from services.cases.contract.operations.decisions import ProposeDecision
 from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.dialogue import SendMessage, SettleQuestion
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ExtendCase
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.meters import ReportMeterWork
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reversals import ReverseDecision
@@ -286,7 +287,15 @@ def reversal_appealed(life):
         yield ProposeDecision(**life.on, outcome="approved", text="Godkjent")
 
 
+def period_has_ended(life):
+    case = life.town.submit("MIDL", planned_start="2027-01-11", planned_end="2027-02-24")
+    life.others.call(AssignCase(case_id=case.case_id))
+    life.others.wait(52)
+    yield ProposeDecision(case_id=case.case_id, outcome="approved", text="Godkjent")
+
+
 QUESTIONS = [
+    period_has_ended,
     *(reversal_appealed, not_granted, orders_cancelled, approval_is_lost, case_held),
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),

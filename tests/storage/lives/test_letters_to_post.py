@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pypdfium2
 import pytest
 
@@ -44,7 +46,7 @@ def test_a_letter_is_listed_until_staff_say_when_it_was_sent(life):
     town.post("/brev-til-post", {"go": "sent", "document_ids": ids, "sent_on": str(days(-1))})
 
     assert others.unposted() == []
-    assert others.reload(case).decision.appeal_until == end_of_day(days(20))
+    assert others.reload(case).decision.appeal_until == end_of_day(date(2027, 2, 1))
     town.post("/brev-til-post", {"go": "waiting", "document_ids": ids})
     assert others.reload(case).awaits_notice
 

@@ -65,7 +65,7 @@ AUDIENCES = {
         information_requested inspection_failed inspection_passed inspection_taken_back
         interim_answer items_waived lapse_warning letter_extended letter_overdue letter_reminder
         messages_for_firm notice_accepted notice_accepted_automatically notice_closed
-        notice_accepted_after_work
+        notice_accepted_after_work order_missed work_reminder
         order_called_off order_done order_moved order_planned order_postponed order_rejected
         order_reopened order_to_tell_anew order_wasted owner_objected part_returned party_answered
         seminar_answer seminar_called_off seminar_moved seminar_moved_up seminar_reminder
@@ -90,7 +90,8 @@ AUDIENCES = {
         notice_waits opinion_answered order_cancelled order_changed order_placed
         owner_objected_staff part_delivered_anew proposal_declined supplement_sent takeover_agreed
         test_alarm time_request_ended time_requested turn_on_cancelled webhook_expiring_staff
-        webhook_secret_issued_staff webhook_stopped_staff repaired_water_off""",
+        webhook_secret_issued_staff webhook_stopped_staff repaired_water_off
+        access_request_due order_unanswered work_late""",
     # A colleague, whoever else has lost a right.
     "colleague": "incident_handed_on test_alarm_untaken test_call text_answer",
     # A colleague, because of the loss.

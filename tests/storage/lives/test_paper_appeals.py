@@ -63,17 +63,6 @@ def test_a_successful_appeal_ends_a_repair_order(life):
     assert "Tett røret" not in life.town.shown(f"/eier/{life.links(case.case_id)[-1]}", "public")
 
 
-@pytest.mark.parametrize(("ago", "state"), [(9, "in_time"), (8, "late")])
-def test_lateness_is_judged_from_the_day_of_receipt(life, ago, state):
-    others = life.others
-    case = others.decide(others.register("SAN"), "refused")
-    others.post()
-    others.wait(30)  # the three weeks ended nine days ago
-    appeal(others, case, ago)
-
-    assert others.reload(case).appeal.state == state
-
-
 def test_an_appeal_is_never_late_while_the_decision_is_unposted(life):
     case = life.others.decide(life.others.register("SAN"), "refused")
     life.others.wait(60)

@@ -17,14 +17,13 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_sta
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.appeals import OverturnDecision, UpholdDecision
 from services.cases.contract.operations.orders import CompleteOrder, PostponeOrder, RejectOrder
-from tests.storage.lives.life import DAYS, Life
+from tests.storage.lives.life import DAYS, OPEN, Life
 from tests.storage.lives.model import FIRMS
 from tests.storage.lives.promises import PROMISES
 
 LIVES = int(os.environ.get("LIVES", "3"))
 SEED = int(os.environ.get("SEED", "0"))
 STEPS = 12
-OPEN = ("sent", "accepted", "planned", "postponed")
 
 
 def possible_steps(life, focus):

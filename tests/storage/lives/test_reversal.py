@@ -15,6 +15,7 @@ from services.cases.contract.operations.reversals import (
 )
 from services.cases.contract.operations.staff_cases import ListUnlinkedAppeals
 from services.chassis import clock
+from services.documents.contract.operations.posting import ListLettersToPost
 from services.notify.contract.operations.public_notices import GetOrderNotice
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.other_cases import PLACE, days
@@ -62,7 +63,8 @@ def test_a_person_gets_letters_and_an_unposted_decision_needs_no_notice(life):
 
     waiting = life.others.unposted()
     assert "bokstav b" in life.town.read(waiting[-1])
-    assert "decision" not in [each.letter for each in waiting]
+    listed = life.call("staff", ListLettersToPost()).items
+    assert [x.overtaken for x in listed if x.document.letter == "decision"] == ["case_changed"]
 
 
 def test_a_reversal_can_be_appealed_as_a_case_of_its_own(life):

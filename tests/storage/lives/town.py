@@ -79,8 +79,8 @@ class Town:
         self.secrets, self._actors = map(dict, self._first_logins)
 
     def _secret(self, who):
-        """Return the caller's secret. One of the staff logs in again after `OtherCases.wait`."""
-        if who in ("staff", "approver") and who not in self.secrets:
+        """Return the caller's secret. A person logs in again if the clock has moved."""
+        if who in NAMES and who not in self.secrets:
             self._log_in(who)
         return self.secrets.get(who)
 

@@ -171,8 +171,8 @@ class Twins:
         self._as_applicant(appeals.WithdrawAppeal, self.decided_status)
 
     def settle_appeal(self):
-        if self.cases[0].appeal.state == "late":
-            self._as_staff(appeals.AdmitAppeal, None, "approver", reason="Uforskyldt")
+        if late := [each for each in self.cases if each.appeal.state == "late"]:
+            self._as_staff(appeals.AdmitAppeal, None, "approver", late, reason="Uforskyldt")
         on = {"who": "approver", "cases": self.appeal_cases}
         if self.dice.random() < 0.7:
             self._as_staff(appeals.OverturnDecision, "in_progress", **on, reason="Medhold")
@@ -209,13 +209,20 @@ class Twins:
 def statuses_and_deadlines_agree(twins):
     def state(case):
         due_at = None if case.status == "completion_reported" else case.due_at  # may be later
-        days = [case.expected_by, due_at, case.decision and case.decision.appeal_until]
-        appeal = case.appeal and (case.appeal.state, local_day(case.appeal.received_at))
-        return case.waiting_on, [x and local_day(x) for x in days], appeal
+        days = [case.expected_by, due_at, case.appeal and case.appeal.received_at]
+        return case.waiting_on, [x and local_day(x) for x in days]
 
     portal, paper = twins.cases
     assert [portal.status, paper.status] == [twins.status] * 2, "status"
     assert state(paper) == state(portal), (state(paper), state(portal))
+    if paper.decision and paper.decision.appeal_until:
+        in_post = paper.decision.appeal_until - portal.decision.appeal_until
+        assert timedelta(days=0 if twins.is_attached else 3) <= in_post <= timedelta(days=10), (
+            "the post"
+        )
+    for appeal in (x.appeal for x in twins.cases if x.appeal and x.appeal.appeal_until):
+        is_late = appeal.appeal_until <= appeal.received_at
+        assert appeal.state != ("in_time" if is_late else "late")
 
 
 def fees_agree(twins):
@@ -229,13 +236,14 @@ def fees_agree(twins):
 def journals_agree(twins):
     """The person's receipt is written later, and only the firm attached a file.
 
-    The firm learns of a neighbour's appeal by mail, which is no entry.
+    The firm learns of a neighbour's appeal and of a transfer by mail, which is no entry.
     """
     portal, paper = (
         [
             (x.journal_type, x.letter or x.record, x.letter == "receipt" or x.dated_on)
             for x in entries
-            if (x.letter or x.record) and x.title != "Varsel om klage"
+            if (x.letter or x.record)
+            and x.title not in ("Varsel om klage", "Et foretak har overtatt saken")
         ]
         for entries in twins.journals
     )

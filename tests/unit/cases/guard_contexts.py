@@ -74,7 +74,8 @@ def closed(guard: str, now: GuardContext) -> GuardContext:
             now, problems=(FieldProblem(field="x", code="required", step="work"),)
         ),
         "not_own_proposal": replace(now, proposed_by=actor.user_id),
-        "limit_running": replace(now, expected_by=NOW),
+        "limit_running": replace(now, expected_by=None),
+        "within_a_year": replace(now, is_decision_old=True),
         "closing_announced": replace(now, closes_after=NOW + HOUR),
         "no_time_request": replace(now, time_requested=True),
         "may_appeal": replace(now, may_appeal=False),

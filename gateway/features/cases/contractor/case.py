@@ -10,7 +10,7 @@ from fastapi import Query, Request, Response
 from gateway.features.addresses.form_rows import pick_value
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.contractor import case_highlights, sending
-from gateway.features.cases.contractor.status_box import WORKING, status_box
+from gateway.features.cases.contractor.status_box import status_box
 from gateway.features.cases.corrections import Corrections
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.progress import ENDED
@@ -89,7 +89,6 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "photos": case_highlights.photos_of(documents),
         "names": case_highlights.document_names(case, documents, caller.language, data.type.quick),
         "sending": sending.choices(case, data.type, documents, caller.language),
-        "is_checked_again": _is_checked_again(case),
         "corrections": corrections.show(),
         "other_fields": corrections.choices,
         "status_box": status_box(case, values),
@@ -99,12 +98,6 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "may_write": writes and data.case.standing in ("applicant", "contribute"),
         "signature": signature_of(data.case),
     }
-
-
-def _is_checked_again(case: CaseView) -> bool:
-    """Return whether the utility's turn during the work is to check redelivered documentation."""
-    has_other_reason = case.question or case.stage or (case.decision and case.decision.reversal)
-    return case.waiting_on == "utility" and case.status in WORKING and not has_other_reason
 
 
 async def _resume(caller: Caller, data: CasePageData) -> Response:

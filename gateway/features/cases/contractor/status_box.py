@@ -37,7 +37,8 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
         "utility": "info",
         "nobody": "success" if is_granted else "neutral",
     }
-    must_fix = case.waiting_on == "firm" and case.status in WORKING
+    must_fix = case.due_kind == "correction"
+    is_chased = case.due_kind == "work"
     is_forwarded = case.status == "appealed" and case.appeal and case.appeal.state == "sent_on"
     is_reported = case.status == "completion_reported"
     owes = is_reported and case.waiting_on == "firm"
@@ -49,7 +50,7 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
     labels = {
         f"stage.{case.stage}": is_affected,
         "appeals.state.sent_on": is_forwarded,
-        "waiting_on.firm": must_fix,
+        "waiting_on.firm": must_fix or is_chased,
         "work.ready": approval and approval.has_start and not _has_expired(approval),
         "work.under_way": case.status == "under_construction",
         "work.papers_open": owes or (approval and approval.has_work and meaning == "work_done"),
@@ -64,10 +65,13 @@ def status_box(case: CaseView, page: Mapping[str, Any]) -> StatusBox:
         "work.papers_unsent": owes and may_send and not page["unsent_items"],
         "work.papers_missing": owes,
         "work.mend": must_fix,
+        "approval.expired": case.status in WORKING
+        and case.approval
+        and _has_expired(case.approval),
+        "work.chased": is_chased,
         "workbench.noted_order_first": case.orders_first and case.noted,
         "work.order_first": case.orders_first,
         "question.for_firm": page["asked_by"] == "utility" and case.waiting_on == "utility",
-        "approval.expired": approval and _has_expired(approval),
         "approval.until": approval and approval.valid_until,
         "approval.work_to_document": approval and approval.has_work and meaning == "work_done",
         f"approval.heading.{meaning}": approval

@@ -184,8 +184,11 @@ def _due_on(data: CasePageData) -> date:
     return push_to_working_day(add_weeks(clock.today(), data.type.answer_weeks))
 
 
-TO_BE_BUILT = ("approved", "approved_with_conditions", "under_construction")
-"""Statuses in which a case waits for the firm to fix a defect, then for a reinspection."""
+_STEP_OF_DEADLINE = {
+    "correction": "work.mend_staff",
+    "redelivery": "work.look_again_staff",
+    "work": "work.chased_staff",
+}
 
 
 def next_step(case: CaseView, actor: Actor) -> str:
@@ -198,11 +201,7 @@ def next_step(case: CaseView, actor: Actor) -> str:
     is_affected = case.stage in get_args(EffectStage)
     if is_affected or (case.decision and case.decision.reversal and case.status != "appealed"):
         return f"effects.staff.{case.stage}" if is_affected else "reversal.to_settle"
-    if case.waiting_on == "firm" and case.status in TO_BE_BUILT:
-        return "work.mend_staff"
-    if case.waiting_on == "utility" and case.status in TO_BE_BUILT and not case.question:
-        return "work.look_again_staff"
-    return _handling_step(case, actor)
+    return _STEP_OF_DEADLINE.get(case.due_kind or "") or _handling_step(case, actor)
 
 
 def _handling_step(case: CaseView, actor: Actor) -> str:

@@ -124,6 +124,7 @@ async def transfer(request: Request, caller: Caseworker, case_id: str) -> Respon
         orgnr=form.text("orgnr"),
         reason=form.text("transfer_reason"),
         confirmations=_confirmations(form),
+        former_pays_orders=form.text("orders_payer") == "former",
     )
     return redirect(f"/saker/{case_id}")
 

@@ -40,7 +40,11 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn
-from services.documents.contract.operations.posting import POSTING_ROLES, ListLettersToPost
+from services.documents.contract.operations.posting import (
+    POSTING_ROLES,
+    CountWaitingDocuments,
+)
+from services.documents.contract.posting import WaitingDocuments
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -150,11 +154,11 @@ async def _queue_values(
     """Return the queue's template context. Only the list itself is required to load."""
     is_filtered = bool(listing.query.chosen.keys() - {"sort"})
     wanted = listing.request(PAGE).model_copy(update={"with_total": is_filtered})
-    content, choices, preview, to_post = await asyncio.gather(
+    content, choices, preview, documents = await asyncio.gather(
         caller.call(LoadQueue(wanted=wanted)),
         reference_data(request, caller),
         or_none(_preview(caller, query.se)),
-        or_none(_count_letters_to_post(caller)),
+        or_none(_count_documents(caller)),
     )
     found, counts = content.found, content.counts
     total = found.total if is_filtered else getattr(counts, listing.view.count)
@@ -164,7 +168,8 @@ async def _queue_values(
         "listing": listing,
         "found": found,
         "counts": counts,
-        "to_post": to_post,
+        "to_post": documents.letters_to_post if documents else None,
+        "to_disclose": documents.access_requests if documents else 0,
         "total": total,
         "total_is_capped": has_cap and (total or 0) > MAX_TOTAL,
         "max_total": MAX_TOTAL,
@@ -179,10 +184,8 @@ async def _queue_values(
     }
 
 
-async def _count_letters_to_post(caller: Caller) -> int | None:
-    if not caller.actor.has(*POSTING_ROLES):
-        return None
-    return (await caller.call(ListLettersToPost(limit=1))).total
+async def _count_documents(caller: Caller) -> WaitingDocuments | None:
+    return await caller.call(CountWaitingDocuments()) if caller.actor.has(*POSTING_ROLES) else None
 
 
 def _addresses(listing: Listing) -> dict[str, str]:

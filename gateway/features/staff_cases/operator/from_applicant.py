@@ -57,7 +57,7 @@ REQUESTS: dict[str, tuple[Any, tuple[str, ...]]] = {
     "deliver_completion": (DeliverCompletion, ("completed_on", "text", "orders")),
     "deliver_final_documentation": (DeliverFinalDocumentation, ()),
     "answer_duty": (AnswerDuty, ("duty_id", "text")),
-    "appeal": (AppealDecision, ("text",)),
+    "appeal": (AppealDecision, ("text", "posted_on")),
     "withdraw_appeal": (WithdrawAppeal, ("reason",)),
 }
 """The request of each of the applicant's actions, and those of its fields that are typed in."""

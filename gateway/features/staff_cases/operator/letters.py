@@ -16,6 +16,7 @@ from gateway.ui.forms import (
 )
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.staff_cases import ReissueLetter
 from services.chassis import clock
 from services.chassis.messages import FieldError, InvalidRequest
 from services.documents.contract.operations.posting import (
@@ -23,11 +24,13 @@ from services.documents.contract.operations.posting import (
     PrintLetters,
     RecordPosting,
 )
+from services.documents.contract.posting import LetterToPost
 from services.documents.contract.types import Posting
 
 router = operator_pages()
 
 Poster = Annotated[Caller, access_to(ListLettersToPost)]
+Caseworker = Annotated[Caller, access_to(ReissueLetter)]
 PATH = "/brev-til-post"
 
 
@@ -38,7 +41,7 @@ async def show_letters_to_post(
     """List the letters in one state. The query's `velg` ticks `alle`, or shows one case's."""
     wanted, form = request.query_params.get("velg", "")[:100], await read_form(request)
     found = await caller.call(ListLettersToPost(posting=vis, case_id=wanted.removeprefix("alle")))
-    preselected = [x.document for x in found.items if wanted]
+    preselected = [x.document for x in found.items if wanted and _is_preselected(x, wanted)]
     return await page(
         request,
         caller,
@@ -49,6 +52,29 @@ async def show_letters_to_post(
         chosen=form.all("document_ids") or [each.document_id for each in preselected],
         today=clock.today(),
     )
+
+
+def _is_preselected(letter: LetterToPost, wanted: str) -> bool:
+    """Of a case's sent letters, only those that went to a wrong address are ticked."""
+    if letter.document.posting == "sent" and wanted != "alle":
+        return bool(letter.posted_to)
+    return not letter.overtaken
+
+
+@router.post(PATH + "/erstatt")
+@on_refusal(show_letters_to_post)
+async def replace_letter(request: Request, caller: Caseworker) -> Response:
+    """Write a letter again, and drop the overtaken one. The button's value names both."""
+    case_id, letter, document_id = [
+        *(await read_form(request)).text("replace").split(),
+        "",
+        "",
+        "",
+    ][:3]
+    dropped = validate(RecordPosting, {"document_ids": [document_id], "posting": "not_needed"})
+    await submit(request, caller, ReissueLetter, case_id=case_id, letter=letter)
+    await caller.call(dropped)
+    return redirect(PATH)
 
 
 @router.post(PATH)

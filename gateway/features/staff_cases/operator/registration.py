@@ -43,6 +43,7 @@ from services.cases.contract.operations.staff_cases import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import FieldView
 from services.chassis import clock
+from services.documents.contract.operations.posting import ListLettersToPost
 from services.documents.contract.types import Entry
 
 router = operator_pages()
@@ -165,6 +166,9 @@ async def correct_details(request: Request, caller: Handler, case_id: str) -> Re
         reason=form.text("reason"),
         **read_person(form),
     )
+    sent = await caller.call(ListLettersToPost(posting="sent", case_id=case_id))
+    if any(each.posted_to for each in sent.items):  # staff must consider sending them again
+        return redirect(f"/brev-til-post?vis=sent&velg={case_id}")
     return redirect(f"/saker/{case_id}")
 
 

@@ -47,14 +47,14 @@ from services.cases.contract.types.completion import (
 )
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import CaseLink, PersonRef
-from services.cases.domain.deadlines import answer_within, local_day, remind_from
+from services.cases.domain.deadlines import answer_within, local_day
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.transitions.base import TO_BE_BUILT
 from services.cases.domain.withheld import shown_to
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import completion, documents, freezes, objections, orders
+from services.cases.store import completion, documents, objections, orders
 from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
@@ -150,7 +150,7 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     row.delivered_at, row.delivered_by = work.now, _actor(work)
     facts = {"label": item.label, "document_ids": request.document_ids}
     case.apply("deliver_item", facts=facts)
-    case.update_waiting_on()
+    case.update_turn()
     looked_at = item.status in {"returned", "approved"}
     record = None
     if case.registered and request.text:  # a letter's text is an entry, which can be shielded
@@ -206,7 +206,7 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
             ensure_survey_explained(case, request.reason)
         _check(case, item, approved=request.approved, reason=request.reason)
     case.apply("check_item", facts={"label": item.label, "reason": request.reason})
-    case.update_waiting_on()
+    case.update_turn()
     is_letter = at_once and case.row.applicant.is_person
     case.emit(
         ItemChecked,
@@ -263,9 +263,9 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     if not request.text and needs_reinspection(orders.list_of_case(work.session, row.id)):
         raise InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
     row.started_at = row.started_at or start_of_day(completed_on)
-    owed, row.due_at = case.after_approval.checklist().owed, None
+    owed = case.after_approval.checklist().owed
     if owed and terms:
-        _set_deadline(case, documentation_due(completed_on, today, terms))
+        work_reports.await_documentation(case, documentation_due(completed_on, today, terms))
     case.emit(
         CompletionReported,
         completed_on=completed_on,
@@ -276,13 +276,6 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     return case.view()
 
 
-def _set_deadline(case: LockedCase, due_at: datetime) -> None:
-    """Set the documentation deadline, skipping the reminder if it would be due immediately."""
-    row, work = case.row, case.work
-    row.due_at = freezes.move_out_of_freezes(work.session, row.utility, due_at)
-    row.reminded_at = work.now if remind_from(row.due_at) <= work.now else None
-
-
 def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) -> CaseView:
     """Submit the complete final documentation for the utility to check.
 
@@ -291,8 +284,8 @@ def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) 
     """
     case = on_behalf.load(work, request)
     facts = {} if request.text is None else {"reason": request.text}
+    case.row.documentation_due_at = None
     case.apply("deliver_final_documentation", facts=facts)
-    case.row.due_at = None
     record = records.of_step(case.last_step, subject="supplement") if request.text else None
     case.emit(DocumentationDelivered, record=record)
     return case.view()
@@ -312,7 +305,9 @@ def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
     if not returned:
         raise ReasonMissing(errors=[FieldError(field="returned", code="required")])
     case.apply("return_documentation", facts={"items": [each.label for each in returned]})
-    _set_deadline(case, answer_within(work.now, case.type.definition.answer_weeks))
+    work_reports.await_documentation(
+        case, answer_within(work.now, case.type.definition.answer_weeks)
+    )
     parts = [ReturnedPart(label=each.label, reason=each.reason) for each in returned]
     record = records.of_step(case.last_step, rows=[records.row(p.label, p.reason) for p in parts])
     record = step_records.with_deadline(record, case.row.due_at)

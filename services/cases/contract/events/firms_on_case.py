@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.parties import FirmRef, PartyRight, PartyRole, PersonRef
 
@@ -53,6 +55,12 @@ class FirmChangedOnCase(CaseEvent):
     former_contact: PersonRef | None = None
     """The previous firm's contact person."""
     reason: str
+    open_orders: list[str] = []
+    """The numbers of the orders that went with the case."""
+    former_pays_orders: bool = False
+    due_at: datetime | None = None
+    """The deadline of an unanswered deficiency letter."""
+    water_off: bool = False
 
 
 class NewApplicationNeeded(CaseEvent):

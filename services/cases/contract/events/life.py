@@ -25,8 +25,8 @@ class CaseSubmitted(CaseEvent):
     document_ids: list[str]
 
 
-class CaseReceived(CaseEvent):
-    """The utility received the case and gave it a number and a zone; a receipt follows."""
+class ReceiptEvent(CaseEvent):
+    """Base class of the events that have a receipt's content."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset(
         {"summary", "translations", "client", "approval"}
@@ -47,6 +47,10 @@ class CaseReceived(CaseEvent):
 
     None, in events from earlier releases, means all the case's files.
     """
+
+
+class CaseReceived(ReceiptEvent):
+    """The utility received the case and gave it a number and a zone; a receipt follows."""
 
 
 class CaseFollowed(CaseEvent):
@@ -81,3 +85,11 @@ class RegistrationCorrected(CaseEvent):
 
 class PostingRecorded(CaseEvent):
     """A letter to a person was marked as sent, or that mark was removed."""
+
+
+class ReceiptReissued(ReceiptEvent):
+    """Staff asked for a new receipt, because a person's had been overtaken before it was posted."""
+
+
+class PersonNotified(CaseEvent):
+    """A letter was written to the person who applied; it is in `steps`."""

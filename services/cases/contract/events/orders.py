@@ -80,6 +80,13 @@ class OrderPlaced(OrderEvent):
     """The contact person on site."""
 
 
+class OrderUnanswered(OrderEvent):
+    """The zone has not answered an order whose day is near or, if `late`, whose time has passed."""
+
+    late: bool
+    zone_email: str = ""
+
+
 class UrgentOrderRegistered(OrderEvent):
     """The duty centre dispatched a crew for a firm that phoned; the firm must apply afterwards."""
 

@@ -9,20 +9,21 @@ from services.cases.contract.events.case_event import CaseEvent
 
 
 class CaseExtended(CaseEvent):
-    """The utility extended its processing deadline, with a reason, before the deadline passed."""
+    """The utility gave a new date for its answer, with a reason."""
 
     expected_by: datetime
     reason: str
 
 
 class InterimAnswerGiven(CaseEvent):
-    """The case is undecided after a month, so the firm gets the reason and an expected date
+    """The case is undecided after a month, so the firm gets an expected date, if there is one
     (forvaltningsloven section 11 a).
     """
 
     received_at: datetime
     expected_by: datetime | None
     given_at: datetime
+    is_appeal: bool = False
 
 
 class LetterReminded(CaseEvent):
@@ -39,6 +40,13 @@ class LetterReminded(CaseEvent):
 
 class WorkStarted(CaseEvent):
     """The firm started the approved work, so the approval can no longer lapse."""
+
+
+class WorkReminded(CaseEvent):
+    """The work has passed its planned end, and must be reported as completed by `due_at`."""
+
+    late: bool
+    due_at: datetime
 
 
 class LapseWarned(CaseEvent):

@@ -9,6 +9,7 @@ from pydantic import Field
 from services.cases.contract.events.appeals import AppealPrepared
 from services.cases.contract.types.moves import ApplicantRequest, FirmMove, StaffMove
 from services.chassis.messages import Lines, Query, staff
+from services.chassis.norway import Day
 
 
 class AppealDecision(ApplicantRequest, FirmMove):
@@ -18,6 +19,8 @@ class AppealDecision(ApplicantRequest, FirmMove):
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     """The change that the firm requests, and its grounds."""
     document_ids: list[str] = Field(default=[], max_length=20)
+    posted_on: Day | None = None
+    """With `registered`: the day of the postmark, which decides whether the appeal is late."""
 
 
 class WithdrawAppeal(ApplicantRequest, FirmMove):
@@ -27,8 +30,18 @@ class WithdrawAppeal(ApplicantRequest, FirmMove):
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
 
 
+class ConfirmTimely(StaffMove):
+    """Record that an appeal marked as late was sent in time. Raises AppealElsewhere."""
+
+    action = "confirm_timely"
+    reason: Annotated[str, Field(min_length=3, max_length=4000), Lines]
+
+
 class AdmitAppeal(StaffMove):
-    """Admit a late appeal (manager; forvaltningsloven section 31). Raises AppealElsewhere."""
+    """Admit a late appeal (manager; forvaltningsloven section 31).
+
+    Raises AppealElsewhere, and ActionNotOpen more than a year after the decision.
+    """
 
     action = "admit_appeal"
     reason: Annotated[str, Field(min_length=3, max_length=4000), Lines]

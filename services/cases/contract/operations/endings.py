@@ -84,8 +84,9 @@ class ReportStart(ApplicantRequest, FirmMove):
 
 
 class ExtendCase(StaffMove):
-    """Extend the utility's processing deadline and notify the firm.
+    """Give a new date for the utility's answer, and notify the firm.
 
+    It extends a deadline that has not passed. A late case gets the date as `estimated_by`.
     Raises LimitPassed, BadExtension, or InvalidRequest for a distant date unless confirmed.
     """
 

@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine, PriceList
-from services.chassis.messages import Command, OneLine, Query, staff
+from services.chassis.messages import Command, OneLine, Query, firm, staff
 from services.chassis.norway import Day, Kommunenr
 
 FEE_READERS = ("administrator", "auditor")
@@ -54,6 +54,19 @@ class GetInvoiceBasis(Query[InvoiceBasis]):
 
     since: Day | None = None
     """The default is the first day of the month of `until`."""
+    until: Day | None = None
+    """The default is today."""
+    cursor: str = Field(default="", max_length=300)
+    limit: int = Field(default=100, ge=1, le=MAX_LINES)
+
+
+class ListOwnInvoiceLines(Query[InvoiceBasis]):
+    """List the firm's own charges and credits of a period. Both days are included."""
+
+    access = firm(scope="cases:read")
+
+    since: Day | None = None
+    """The default is a year before `until`."""
     until: Day | None = None
     """The default is today."""
     cursor: str = Field(default="", max_length=300)

@@ -101,6 +101,8 @@ class TransferCase(Command[CaseView], Versioned):
     orgnr: Orgnr
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     confirmations: list[Confirmation] = Field(default=[], max_length=2)
+    former_pays_orders: bool = False
+    """Whether the previous firm still pays for its open orders, which the new firm takes over."""
 
 
 class ListFormerCases(Query[FormerCases]):

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.enums import StaffChannel
+from services.cases.contract.types.enums import Reissued, StaffChannel
 from services.cases.contract.types.moves import StaffMove
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.owners import AppealBody, RepairKind
@@ -119,3 +119,16 @@ class IssueRepairOrder(Command[CaseView], Versioned):
     appeal_body: AppealBody | None = None
     """Depends on the legal basis. The default is that of the case type."""
     confirmed_objections: ObjectionIds = []
+
+
+class ReissueLetter(Command[CaseView]):
+    """Write an unposted letter to a person again, with today's facts and a new deadline.
+
+    Raises ActionNotOpen if the case no longer calls for that letter.
+    """
+
+    access = staff("caseworker", "approver")
+    cannot_conflict = "The letter is written from the case as it is now."
+
+    case_id: str
+    letter: Reissued

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from pydantic import Field
 
@@ -23,6 +23,8 @@ class AppealView(Message):
     firm_name: str = Field(default="", exclude_if=lambda name: not name)
     """The firm that appealed, if one did. It may since have handed the case over."""
     received_at: datetime
+    posted_on: date | None = Field(default=None, exclude_if=lambda day: day is None)
+    """The day on which an appeal that staff registered was posted, if that is known."""
     appeal_until: datetime | None = None
     """The appeal deadline that applied when the appeal was received."""
     state: AppealState

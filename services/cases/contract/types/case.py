@@ -23,6 +23,7 @@ from services.cases.contract.types.duties import DutyView
 from services.cases.contract.types.effects import CaseEffect, Drawing
 from services.cases.contract.types.enums import (
     CaseClass,
+    DueKind,
     Effect,
     FirmTask,
     IntakeChannel,
@@ -64,6 +65,10 @@ class MatchedAnswer(Message):
     value: str
 
 
+def first_ahead(now: datetime, *times: datetime | None) -> datetime | None:
+    return next((each for each in times if each and each > now), None)
+
+
 class CaseRow(Message):
     """Summary of a case, as shown in lists."""
 
@@ -93,7 +98,11 @@ class CaseRow(Message):
     caseworker: PersonRef | None
     submitted_at: datetime | None
     expected_by: datetime | None
+    """The utility's deadline for its answer, which stays when it has passed."""
+    estimated_by: datetime | None = None
+    """When the applicant has been told to expect the answer, if that is not `expected_by`."""
     due_at: datetime | None
+    due_kind: DueKind | None = None
     deemed_at: datetime | None = None
     """When the undecided application may count as granted; visible to staff only."""
     updated_at: datetime
@@ -135,6 +144,10 @@ class CaseRow(Message):
     def ball(self) -> WaitingOn:
         """Deprecated name of `waiting_on`."""
         return self.waiting_on
+
+    def promised_by(self, now: datetime) -> datetime | None:
+        """Return when the applicant can expect an answer; never a time that has passed."""
+        return first_ahead(now, self.estimated_by, self.expected_by)
 
 
 class CasePage(Message):

@@ -118,7 +118,7 @@ AppealState = Literal["in_time", "late", "admitted", "sent_on", "withdrawn"]
 
 
 AppealStep = Literal[
-    "admitted", "rejected", "withdrawn", "sent_on", "upheld", "overturned", "cancelled"
+    "admitted", "rejected", "withdrawn", "sent_on", "upheld", "overturned", "cancelled", "timely"
 ]
 
 
@@ -151,6 +151,23 @@ ChangeKind = Literal[
 VersionState = Literal["current", "scheduled", "earlier"]
 """States of a published case type version; new cases use the `current` version."""
 
+DueKind = Literal[
+    "reply",
+    "documentation",
+    "correction",
+    "work",
+    "compliance",
+    "question",
+    "redelivery",
+    "refusal",
+    "reversal",
+]
+"""What a case's `due_at` is for.
+
+The applicant must answer a deficiency letter, deliver or correct documentation, report the work
+as completed, or comply with a repair order. Staff must answer a question, check a redelivered item,
+settle work that a refused dispensation holds, or settle an announced reversal.
+"""
 FirmTask = Literal[
     "question",
     "deficiency",
@@ -159,11 +176,13 @@ FirmTask = Literal[
     "work",
     "owner_waiting",
     "owner_objected",
+    "new_time",
+    "warn_neighbours",
 ]
 """What a firm must do on a case: answer the utility's question, answer a deficiency letter, correct
 returned documentation or a failed inspection, deliver the documentation of completed work,
-document approved work and report it as completed; or get the owner's confirmation, or settle the
-owner's objection.
+document approved work and report it as completed; get the owner's confirmation, or settle the
+owner's objection; choose a new time for an order, or notify those who will lose their water.
 """
 RepairStage = Literal["advance_notice", "ordered", "overdue", "appealed", "fulfilled", "revoked"]
 EffectStage = Literal["held", "replaced", "ended"]
@@ -173,3 +192,6 @@ must wait for another case, or a permit that no longer applies.
 """
 StaffChannel = Literal["paper", "email", "in_person"]
 IntakeChannel = Literal["one_page", StaffChannel]
+
+Reissued = Literal["receipt", "deficiency", "advance_notice"]
+"""The letters that can be written again, with today's facts and a new deadline."""

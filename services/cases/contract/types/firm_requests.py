@@ -15,8 +15,8 @@ from services.cases.contract.types.parties import (
 )
 from services.chassis.messages import Message
 
-TimeLimitKind = Literal["letter", "permit"]
-"""The reply deadline of a deficiency letter, or the deadline for starting approved work."""
+TimeLimitKind = Literal["letter", "permit", "work"]
+"""The reply deadline of a deficiency letter, or the deadline to start or to finish the work."""
 RequestKind = Literal[TimeLimitKind, "takeover"]
 RequestOutcome = Literal["granted", "refused", "withdrawn", "expired", "obsolete"]
 """`obsolete` means that the deadline no longer applies, or that staff have moved it far enough."""

@@ -148,6 +148,8 @@ class OrderView(Message):
     firm: FirmRef
     is_held: bool = False
     """Whether the work is still to come, and its case must wait for another case."""
+    is_missed: bool = False
+    """Whether the window has passed without an answer from the zone, so a new time is needed."""
     firm_suspended: bool = False
     """Whether the utility has suspended the firm. Shown only to staff."""
     contact: PersonRef | None
@@ -180,6 +182,11 @@ class OrderView(Message):
     """
     actions: list[ActionView]
     log: list[OrderEntry]
+
+    def is_to_come(self, today: date) -> bool:
+        """Return whether a crew is expected: the order is open, and its day has not passed."""
+        is_open = self.status in ("sent", "accepted", "planned", "told") and not self.is_missed
+        return is_open and (self.window is None or self.window.day >= today)
 
     @property
     def is_for_work(self) -> bool:

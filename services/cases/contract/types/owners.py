@@ -50,7 +50,7 @@ OwnerNews = Literal[
     "held",
     "released",
     "may_be_reversed",
-    "stands",
+    "not_reversed",
 ]
 
 

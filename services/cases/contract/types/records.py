@@ -40,7 +40,9 @@ ReminderSubject = Literal[
     "remind",
     "remind_of_documentation",
     "remind_of_duty",
+    "remind_of_work",
     "warn_of_lapse",
+    "notify_of_transfer",
     "notify_of_appeal",
     "notify_of_withdrawn_appeal",
 ]
@@ -66,6 +68,7 @@ RecordSubject = Literal[
     "lapse",
     "appeal",
     "withdraw_appeal",
+    "confirm_timely",
     "admit_appeal",
     "reject_appeal",
     "send_on_appeal",
@@ -116,6 +119,8 @@ class CaseRecord(Message):
 
     Not sent when empty, because earlier releases refuse a record with an unknown field.
     """
+    until: date | None = Field(default=None, exclude_if=lambda day: day is None)
+    """The last day of the deadline that the record states."""
     document_ids: list[str] = []
     """The enclosed files, which are entries of their own."""
 

@@ -89,7 +89,7 @@ def _return_changed(case: LockedCase, before: dict[str, str], reason: str) -> bo
     changed = [deliveries[x] for x in now if now[x] != before[x] and x in deliveries]
     for delivery in changed:
         delivery.status, delivery.reason = "returned", reason
-    case.update_waiting_on()
+    case.update_turn()
     return bool(changed)
 
 

@@ -37,7 +37,7 @@ from services.cases.decisions.rules import (
     ensure_legal_basis,
     ensure_reasons_fit,
 )
-from services.cases.domain.deadlines import appeal_until, lapses_at
+from services.cases.domain.deadlines import appeal_until, lapses_at, local_day
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.store import absences
 from services.chassis.db.work import Work
@@ -52,7 +52,9 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("propose_decision")
-    case.apply("propose_decision", facts={"outcome": request.outcome}, asks=_asks(case))
+    case.apply(
+        "propose_decision", facts={"outcome": request.outcome}, asks=_asks(case, request.outcome)
+    )
     ask_about_quotations(case, request)
     ensure_conditions_fit(request.outcome, [*request.conditions, *request.undocumented])
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
@@ -145,7 +147,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     ensure_conditions_fit(outcome, decision.all_conditions)
     if work.checks.apply("reasons") and row.proposal:
         ensure_reasons_fit(row.proposal, decision)
-    case.apply("decide", outcome=outcome, facts={"outcome": outcome}, asks=_asks(case))
+    case.apply("decide", outcome=outcome, facts={"outcome": outcome}, asks=_asks(case, outcome))
     ask_about_quotations(case, decision)
     if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
         work.record("decided_alone", chain=f"case:{row.id}", facts={"outcome": outcome})
@@ -175,8 +177,12 @@ def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
     return work.rehearse(lambda: decide_case(request.move, work), DecisionRecorded)
 
 
-def _asks(case: LockedCase) -> list[Question]:
-    return [Question("reversal_appealed", against_reversal.list_pending(case))]
+def _asks(case: LockedCase, outcome: str) -> list[Question]:
+    has_ended = outcome in APPROVED and case.has_expired_by(local_day(case.work.now))
+    return [
+        Question("reversal_appealed", against_reversal.list_pending(case)),
+        Question("period_has_ended", has_ended),
+    ]
 
 
 def _terms(case: LockedCase, decision: DecisionView | ProposeDecision) -> dict[str, Any]:

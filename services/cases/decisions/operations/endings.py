@@ -22,16 +22,17 @@ from services.cases.contract.operations.endings import (
 from services.cases.contract.types.case import CaseView
 from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
+from services.cases.domain.endings import EndingKind
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.ending import ANSWERED
 from services.cases.domain.water import Water
 from services.cases.fees import charges
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import cases, clocks, completion, orders
+from services.cases.store import clocks, completion, orders
 from services.cases.surveys.explanations import ensure_survey_explained
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Question
-from services.chassis.norway import start_of_day
+from services.chassis.norway import end_of_day, start_of_day
 
 
 def close_case(request: CloseCase, work: Work) -> CaseView:
@@ -49,9 +50,8 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         take_if_unassigned(case)
     is_unanswered = case.row.lifecycle == "notice" and case.row.status in BEING_HANDLED
     is_unaccepted = is_unanswered and bool(case.work_terms or not request.accepts)
-    if is_unaccepted:
-        case.row.stage = "not_accepted"
-    case.apply("close", facts={"reason": request.reason}, asks=[unsent])
+    ending: EndingKind = "not_accepted" if is_unaccepted else "closed"
+    case.apply("close", facts={"reason": request.reason}, asks=[unsent], ending=ending)
     case.row.interim_due_at = None
     case.emit(
         CaseClosed,
@@ -86,8 +86,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     CaseNotFound, RoleMissing, ActionNotOpen, and NothingToAppeal for an appeal without a decision.
     """
     case = LockedCase.load(work, request.case_id)
-    was_closed = case.row.status == "closed"
-    before = cases.find_status_before_end(work.session, case.row.id) if was_closed else None
+    before = case.row.ending.status_before if case.row.ending else None
     outcome = before if before in ANSWERED else ""
     case.apply("reopen", outcome=outcome, facts={"reason": request.reason})
     case.mark_unread_for_staff()
@@ -128,12 +127,14 @@ def report_start(request: ReportStart, work: Work) -> CaseView:
     """Report that approved work has started, which stops the approval from lapsing.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, DateAhead, and InvalidRequest for
-    a date before the case was created.
+    a date before the case was created or after the permit has expired.
     """
     case = on_behalf.load(work, request)
     reported_on = local_day(case.received_at)
     started_on = request.started_on or reported_on
     ensure_day_of_work(started_on, reported_on, case.row.begun_at, "started_on")
+    if case.has_expired_by(started_on):
+        raise InvalidRequest(errors=[FieldError(field="started_on", code="permit_expired")])
     case.apply(
         "report_start", facts={"started_on": started_on.isoformat(), **work_reports.before(case)}
     )
@@ -152,22 +153,26 @@ def undo_work_report(request: UndoWorkReport, work: Work) -> CaseView:
 
 
 def extend_case(request: ExtendCase, work: Work) -> CaseView:
-    """Extend the utility's deadline, with a reason, before it expires.
+    """Give a new date for the answer. Until the deadline has passed, that extends it.
 
     Later pauses still postpone the new deadline. Raises CaseNotFound, RoleMissing, ActionNotOpen,
-    LimitPassed, BadExtension unless the date is later than the current deadline, and InvalidRequest
-    for a date far ahead, unless confirmed.
+    LimitPassed if no deadline runs, BadExtension unless the date is later than the deadline and not
+    past, and InvalidRequest for a date far ahead, unless confirmed.
     """
     case = LockedCase.load(work, request.case_id)
     case.apply("extend", facts={"until": request.until.isoformat(), "reason": request.reason})
-    known = case.row.expected_by or work.now
+    row = case.row
+    known = max(row.expected_by or work.now, work.now)
     far = request.until > (known + FAR_AHEAD).date() and request.until
     work.checks.ask(Question("far_ahead", far, FieldError(field="until", code="far_ahead")))
-    rule = case.type.definition.deadline
-    ends = clocks.extend(work, case.row, rule, request)
-    if ends is None:
-        raise BadExtension(errors=[FieldError(field="until", code="date_not_later")])
-    if case.row.applicant.is_person:  # the extension is a letter with a date and a reason
-        case.row.interim_due_at = None
+    if known > work.now:
+        row.estimated_by, code = None, "date_not_later"
+        ends = clocks.extend(work, row, case.type.definition.deadline, request)
+    else:  # byggesaksforskriften section 7-3 allows no extension afterwards
+        row.estimated_by = ends = end_of_day(request.until)
+        code = "date_in_the_past"
+    if ends is None or ends <= work.now:
+        raise BadExtension(errors=[FieldError(field="until", code=code)])
+    row.interim_due_at = None  # the applicant has just got a date and a reason
     case.emit(CaseExtended, expected_by=ends, reason=request.reason)
     return case.view()

@@ -80,4 +80,4 @@ def reverse_decision(request: ReverseDecision, work: Work) -> CaseView:
 def _store(case: LockedCase, reversal: Reversal | None) -> None:
     if decision := case.row.decision:
         case.row.decision = decision.model_copy(update={"reversal": reversal})
-    case.update_waiting_on()
+    case.update_turn()

@@ -215,7 +215,7 @@ def _close(case: LockedCase, reason: str) -> None:
     number = letter.number if letter else 0
     case.apply("close_unanswered", facts={"letter": number, "reason": reason})
     deficiency_letters.close(case)
-    case.row.due_at = case.row.interim_due_at = None
+    case.row.interim_due_at = None
     case.emit(
         CaseClosedUnanswered,
         letter=number,

@@ -27,7 +27,7 @@ from services.cases.contract.types.parties import PersonRef
 from services.cases.deficiencies import letter as deficiency_letters
 from services.cases.model import Letter, LetterItem
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import clocks, freezes, letters, submissions, zones
+from services.cases.store import clocks, letters, submissions, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -51,13 +51,12 @@ def add_to_letter(request: AddToLetter, work: Work) -> CaseView:
     deficiency_letters.ensure_room(sum(item.state == "open" for item in items))
     if request.due_on or added:
         due_at = deficiency_letters.due_at(case, request.due_on)
-        letter.asked_due_at = due_at if request.due_on else max(letter.asked_due_at, due_at)
-        letter.due_at = freezes.move_out_of_freezes(session, case.row.utility, letter.asked_due_at)
+        asked = due_at if request.due_on else max(letter.asked_due_at, due_at)
+        deficiency_letters.set_due(case, letter, asked)
     letter.unposted, letter.posting_delay = case.row.applicant.is_person, 0
     numbers = [item.number for item in added]
     facts = {"letter": letter.number, "items": numbers, "due_at": letter.due_at.isoformat()}
     case.apply("add_to_letter", facts={**facts, "document_ids": files})
-    case.row.due_at = letter.due_at
     content = deficiency_letters.event_fields(case, letter, items)
     case.emit(LetterExtended, **content, added_items=numbers, added_files=len(files))
     return case.view()
@@ -112,8 +111,6 @@ def _waive(
         outcome=outcome,
         facts={"letter": letter.number, "items": numbers, "reason": reason},
     )
-    if outcome != "partial":
-        row.due_at = None
     if outcome == "needless":
         _resume_processing(case)
     case.emit(

@@ -60,8 +60,6 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         **({"other_changes": len(request.values)} if request.values else {}),
     }
     case.apply("supplement", outcome=outcome, facts=facts)
-    if outcome == "complete":
-        case.row.due_at = None
     in_form = case.type.attachments(case.row.form)
     sent = submissions.add(
         work,

@@ -78,7 +78,11 @@ def appeal_on_case(*sources: Status) -> tuple[Transition, ...]:
             ("handles_cases", "appeal_here_alone", "appeal_sent_on"),
         ),
         *_restore_status(sources, "cancel_appeal", "system", ()),
-        _staff("admit_appeal", "appealed", None, ("is_approver", "appeal_late")),
+        Transition(
+            "answer_interim", ("appealed",), None, "system", "InterimAnswerGiven", optional=True
+        ),
+        _staff("confirm_timely", "appealed", None, ("handles_cases", "appeal_late")),
+        _staff("admit_appeal", "appealed", None, ("is_approver", "appeal_late", "within_a_year")),
         _staff(
             "prepare_appeal",
             "appealed",

@@ -122,6 +122,7 @@ WORKING: tuple[Transition, ...] = (
     ),
     DELIVER_DOCUMENTATION,
     replace(DELIVER_DOCUMENTATION, sources=("completion_reported",), optional=True),
+    Transition("remind_of_work", TO_BE_BUILT, None, "system", "WorkReminded", optional=True),
     Transition(
         "remind_of_documentation",
         ("completion_reported", "documentation_returned"),

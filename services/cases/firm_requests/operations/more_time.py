@@ -74,7 +74,7 @@ def list_time_requests(_request: ListTimeRequests, work: Work) -> FirmRequests:
 
 
 def _time_limit(row: Case) -> TimeLimit:
-    limit = time_limits.current(row.work_status, row.due_at, row.lapses_at)
+    limit = time_limits.current(row.work_status, row.due_at, row.lapses_at, row.work_due_at)
     if limit is None:
         raise ActionNotOpen(action="request_more_time", status=row.status, reason="status")
     return limit
@@ -86,6 +86,9 @@ def _extend(case: LockedCase, until: date) -> None:
     time_limits.ensure_extends(limit, until, now)
     if limit.kind == "letter":
         deficiency_letters.move_due_date(case, until)
+    elif limit.kind == "work":
+        row.work_due_at = row.chase_at = end_of_day(until)
+        case.update_turn()
     else:
         row.lapses_at = end_of_day(until)
         # The answer names the new date, so only the warnings that are still ahead are sent.

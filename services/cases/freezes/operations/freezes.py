@@ -13,6 +13,7 @@ from services.cases.contract.operations.freezes import (
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.freezes import FreezeView, FreezeWindows
 from services.cases.domain.freezes import overlap
+from services.cases.freezes import due_dates
 from services.cases.freezes.window import lock_open, publish_state
 from services.cases.model import FreezeWindow
 from services.cases.store import exemptions, freezes, utility_rules
@@ -94,7 +95,7 @@ def _ensure_no_overlap(work: Work, window: FreezeWindow) -> None:
 
 def _publish(work: Work, window: FreezeWindow) -> FreezeView:
     work.session.flush()
-    freezes.move_due_dates(work, window.utility)
+    due_dates.move(work, window.utility)
     publish_state(work, window)
     return window.view(work.now)
 

@@ -35,6 +35,7 @@ from services.cases.contract.types.orders import (
     Orders,
     OrderView,
 )
+from services.cases.domain.deadlines import local_day
 from services.cases.domain.withheld import restore_withheld
 from services.cases.fees import charges
 from services.cases.fees.rules import order_item
@@ -114,12 +115,14 @@ def _place(case: LockedCase, request: PlaceOrder, shut_off_id: str = "") -> Lock
         order.row.earliest = book.earliest
     if request.kind == "turn_on":
         order.row.outage_ids = [shut_off_id] if shut_off_id else order.water.ended_by_new(order.row)
+        if not order.row.outage_ids and case.has_expired_by(local_day(work.now)):
+            raise InvalidRequest(errors=[FieldError(field="kind", code="permit_expired")])
     elif request.kind == "shut_off" and request.turn_on is None:
         for each in order.water.ending_new(order.row):
             each.outage_ids = [*each.outage_ids, order.row.id]
     order.ensure_water_in_order()
     case.apply("order_work", facts=order.facts())
-    case.update_waiting_on()
+    case.update_turn()
     details = request.details
     order.emit(
         OrderPlaced,

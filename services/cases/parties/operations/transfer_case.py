@@ -20,5 +20,7 @@ def transfer_case(request: TransferCase, work: Work) -> CaseView:
     if case.row.status in ENDED:
         raise ActionNotOpen(action="transfer_case", status=case.row.status, reason="status")
     firm = transfer.eligible_firm(case, request.orgnr)
-    transfer.apply(case, firm, request.reason, request.confirmations)
+    transfer.apply(
+        case, firm, request.reason, request.confirmations, former_pays=request.former_pays_orders
+    )
     return case.view()

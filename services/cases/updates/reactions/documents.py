@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.work_reports import await_documentation
 from services.cases.case_rules import intake
 from services.cases.catalogue.letter_texts import replace_document
 from services.cases.contract.events.completion import DocumentationReturned, ReturnedPart
@@ -13,7 +14,7 @@ from services.cases.deficiencies import letter as deficiency_letters
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import answer_within
 from services.cases.model import Letter
-from services.cases.store import cases, completion, documents, freezes, identity, letters
+from services.cases.store import cases, completion, documents, identity, letters
 from services.chassis.db.work import Work
 from services.documents.contract.events import (
     DecisionUnopened,
@@ -55,7 +56,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     was_delivered = completion.remove_file(work.session, row.id, document_id)
     case.notify_plugins(event)
     if was_delivered:
-        case.update_waiting_on()
+        case.update_turn()
         case.note("reject_document", {"filename": event.filename, "reason": event.reason})
         return
     if first_inspection and row.status == "closed" and row.lifecycle == "notice":
@@ -90,8 +91,7 @@ def _return_documentation(case: LockedCase, event: DocumentRejected) -> None:
     delivery.status, delivery.checked_by = "returned", None
     delivery.reason = replace_document(event.filename, event.reason, language)
     case.apply("return_documentation", facts={"items": [item.label]})
-    due_at = answer_within(case.work.now, case.type.definition.answer_weeks)
-    row.due_at = freezes.move_out_of_freezes(session, row.utility, due_at)
+    await_documentation(case, answer_within(case.work.now, case.type.definition.answer_weeks))
     parts = [ReturnedPart(label=item.label, reason=delivery.reason)]
     case.emit(DocumentationReturned, parts=parts, due_at=row.due_at)
 
@@ -110,7 +110,6 @@ def _request_replacement(case: LockedCase, event: DocumentRejected) -> None:
     letters.add_items(session, letter, [item], case.step_of)
     facts = {"letter": letter.number, "filename": event.filename, "reason": event.reason}
     case.apply("reject_document", facts=facts)
-    row.due_at = letter.due_at
     deficiency_letters.publish(case, letter, letters.list_items(session, letter))
 
 
@@ -121,8 +120,7 @@ def _open_or_new_letter(case: LockedCase) -> Letter:
     letter = letters.find_open(session, row.id)
     if letter is None:
         letter = letters.add(session, row, "minor", asked_due_at, now)
-    letter.asked_due_at = max(letter.asked_due_at, asked_due_at)
-    letter.due_at = freezes.move_out_of_freezes(session, row.utility, letter.asked_due_at)
+    deficiency_letters.set_due(case, letter, max(letter.asked_due_at, asked_due_at))
     return letter
 
 

@@ -8,9 +8,10 @@ from sqlalchemy import func, select
 
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.life import PostingRecorded
-from services.cases.domain.deadlines import appeal_until, closes_after, local_day
+from services.cases.deficiencies.letter import set_due
+from services.cases.domain.deadlines import appeal_until, closes_after, letter_arrives, local_day
 from services.cases.model import CaseHistory
-from services.cases.store import cases, clocks, freezes, letters
+from services.cases.store import cases, clocks, letters
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, push_to_working_day, start_of_day
@@ -38,7 +39,7 @@ def on_letter_posted(event: LetterPosted, work: Work) -> None:
 
 
 def _count_appeal_period(case: LockedCase, event: LetterPosted) -> None:
-    """Count from the first letter that carries the present decision (forvaltningsloven § 29).
+    """Count from the arrival of the present decision's first letter (forvaltningsloven § 29).
 
     After a correction that gives a new period, that is the corrected letter.
     """
@@ -56,7 +57,7 @@ def _count_appeal_period(case: LockedCase, event: LetterPosted) -> None:
     if event.sent_on is None or not row.may_be_appealed:
         return
     weeks = case.type.definition.appeal_weeks or 3
-    deadline = {"appeal_until": appeal_until(start_of_day(event.sent_on), weeks)}
+    deadline = {"appeal_until": appeal_until(letter_arrives(event.sent_on), weeks)}
     if row.decision:
         row.decision = row.decision.model_copy(update=deadline)
 
@@ -82,9 +83,8 @@ def _count_reply_period(case: LockedCase, event: LetterPosted) -> None:
     if delay == letter.posting_delay:
         return
     last_day = local_day(letter.asked_due_at) + timedelta(days=delay - letter.posting_delay - 1)
-    letter.asked_due_at, letter.posting_delay = end_of_day(last_day), delay
-    due_at = end_of_day(push_to_working_day(last_day))
-    row.due_at = letter.due_at = freezes.move_out_of_freezes(session, row.utility, due_at)
+    letter.posting_delay = delay
+    set_due(case, letter, end_of_day(last_day), end_of_day(push_to_working_day(last_day)))
     if is_first:
         clocks.move_pause(session, row, start_of_day(event.sent_on or written_on))
 

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.chassis.messages import Command, Nothing, Query, staff
 from services.chassis.norway import Day
-from services.documents.contract.posting import LettersToPost
+from services.documents.contract.posting import LettersToPost, WaitingDocuments
 from services.documents.contract.types import BoundFiles, Posting
 
 POSTING_ROLES = ("caseworker", "approver", "archivist")
@@ -27,6 +27,12 @@ class ListLettersToPost(Query[LettersToPost]):
     case_id: str = Field(default="", max_length=100)
     """Only this case's letters."""
     limit: int = Field(default=MAX_LETTERS, ge=1, le=MAX_LETTERS)
+
+
+class CountWaitingDocuments(Query[WaitingDocuments]):
+    """Count the letters to post and the unanswered access requests."""
+
+    access = staff(*POSTING_ROLES)
 
 
 class PrintLetters(Query[BoundFiles]):

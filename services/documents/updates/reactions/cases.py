@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
-from services.cases.contract.events.decisions import ReversalHandled
 from services.cases.contract.events.drafts import FilesRemoved
 from services.cases.contract.events.effects import CaseAffected
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase
 from services.cases.contract.events.journal import JournalRestated
 from services.cases.contract.events.legacy_cases import LegacyCasesBrought
-from services.cases.contract.events.life import CaseReceived, CaseWithdrawn
+from services.cases.contract.events.life import CaseReceived, CaseWithdrawn, ReceiptReissued
 from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
@@ -20,7 +19,6 @@ from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.case_letters import letter_of, receipt_of
 from services.documents.letters.records import application_of
-from services.documents.model import Document
 from services.documents.store import cases, documents, posting
 from services.documents.store.cases import LockedCase
 
@@ -39,14 +37,6 @@ def on_case_transferred(event: FirmChangedOnCase, work: Work) -> None:
 def on_case_affected(event: CaseAffected, work: Work) -> None:
     follow_case(event, work)
     documents.share(work.session, event)
-
-
-def on_reversal_handled(event: ReversalHandled, work: Work) -> None:
-    """Follow the case. A decision that is reversed before it is posted is not to be posted."""
-    follow_case(event, work)
-    if event.step == "reversed" and event.record:
-        is_reversed = (Document.letter == "decision") & (Document.created_at <= event.record.at)
-        posting.drop_waiting(work.session, event.case_id, is_reversed)
 
 
 def on_case_withdrawn(event: CaseWithdrawn, work: Work) -> None:
@@ -108,6 +98,12 @@ def on_case_received(event: CaseReceived, work: Work) -> None:
     at = (work.cause.at if work.cause else work.now) if is_registered else event.received_at
     add_records(work, case, event, [application_of(event, at)])
     cases.number_sent(work.session, event.case_id)
+    issuing.issue_receipt(work, case, receipt_of(event, case.contact, at), event.revision)
+
+
+def on_receipt_reissued(event: ReceiptReissued, work: Work) -> None:
+    case = cases.upsert_from_event(work.session, event, work.actor.utility)
+    at = work.cause.at if work.cause else work.now
     issuing.issue_receipt(work, case, receipt_of(event, case.contact, at), event.revision)
 
 

@@ -15,7 +15,9 @@ from services.cases.contract.events import (
     life,
     waiting,
 )
+from services.cases.contract.events.firms_on_case import FirmChangedOnCase
 from services.cases.contract.types.deficiencies import ItemView
+from services.chassis import clock
 from services.chassis.i18n import Language, last_day, show_date, show_datetime, show_deadline
 from services.notify.delivery import links
 from services.notify.delivery.messages.catalogue import in_language, word
@@ -65,6 +67,30 @@ def due(event: _WithDueDate, language: Language) -> Words:
     return {"due": show_deadline(event.due_at, language)}
 
 
+def deadline(kind: str, due_at: datetime, language: Language) -> str:
+    """Return a sentence with one of the applicant's deadlines, in the past tense if it is over."""
+    key = kind if due_at > clock.now() else "passed"
+    return word(f"request.deadline.{key}", language, day=show_date(last_day(due_at), language))
+
+
+def orders_handed_over(event: FirmChangedOnCase, language: Language) -> Words:
+    """Return the reason for a transfer, and which orders went with the case and who pays."""
+    payer = event.former if event.former_pays_orders else event.firm
+    orders = word(
+        "handover.orders", language, numbers=", ".join(event.open_orders), payer=payer.name
+    )
+    return {"reason": event.reason, "pending": orders if event.open_orders else ""}
+
+
+def handover(event: FirmChangedOnCase, language: Language) -> Words:
+    """Return `orders_handed_over`, with whatever else the new firm must attend to."""
+    pending = [word("handover.water_off", language)] if event.water_off else []
+    if event.due_at:
+        pending += [word("handover.letter", language), deadline("letter", event.due_at, language)]
+    values = orders_handed_over(event, language)
+    return {**values, "pending": " ".join([*pending, values["pending"]]).strip()}
+
+
 def received_and_expected(event: life.CaseReceived, language: Language) -> Words:
     """Return when the case was received and when an answer is expected."""
     received = show_datetime(event.received_at, language)
@@ -76,10 +102,13 @@ def received_and_expected(event: life.CaseReceived, language: Language) -> Words
 
 def interim_answer(event: waiting.InterimAnswerGiven, language: Language) -> Words:
     """Return the date on which an answer is expected."""
-    if event.expected_by is None:
-        return {"expected": word("expected.open", language)}
-    day = show_date(last_day(event.expected_by), language)
-    return {"expected": word("expected.interim", language, day=day)}
+    sentences = [word("expected.appeal", language)] if event.is_appeal else []
+    if event.expected_by is None or event.expected_by <= event.given_at:
+        sentences.append(word("expected.open", language))
+    else:
+        day = show_date(last_day(event.expected_by), language)
+        sentences.append(word("expected.interim", language, day=day))
+    return {"expected": " ".join(sentences)}
 
 
 def deficiency_letter(event: deficiencies.InformationRequested, language: Language) -> Words:

@@ -32,6 +32,7 @@ expires_at: {nb: 1. juni kl. 12.00, nn: 1. juni kl. 12.00, en: 1 June at 12:00}
 filename: situasjonsplan.pdf
 firm: Fjordby Rør AS
 former: Nordre Rørservice AS
+pending: Vannet er stengt nå.
 gone: Nordre Rørservice AS
 gone_orgnr: 314 007 913
 in_return: ""

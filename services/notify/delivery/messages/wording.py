@@ -24,7 +24,19 @@ ROLES: Mapping[str, TextRole] = {
     "email.action": "action",
 }
 OPTIONAL = frozenset(
-    {"utility", "number", "type", "place", "firm", "orgnr", "by", "kind", "order", "received"}
+    {
+        "utility",
+        "number",
+        "type",
+        "place",
+        "firm",
+        "orgnr",
+        "by",
+        "kind",
+        "order",
+        "received",
+        "pending",
+    }
 )
 """Placeholders that only give context. A link, deadline, outcome or reason cannot be left out."""
 _SECURITY_AND_ALARMS = frozenset(

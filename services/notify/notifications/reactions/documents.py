@@ -8,9 +8,10 @@ from functools import partial
 
 from services.cases.contract.readers import FIRM_CORRESPONDENTS
 from services.chassis.db.work import Work
-from services.chassis.i18n import Language
+from services.chassis.i18n import Language, show_date
 from services.chassis.logging import logger
 from services.documents.contract.events import (
+    AccessRequestDue,
     DocumentPublished,
     DocumentRejected,
     DocumentWithdrawn,
@@ -51,6 +52,21 @@ def on_document_published(event: DocumentPublished, work: Work) -> None:
         },
         about=event.document_id,
         case_id=event.case_id,
+    )
+
+
+def on_access_request_due(event: AccessRequestDue, work: Work) -> None:
+    """Remind the archivists or, without any, the caseworkers."""
+    queue_message(
+        work,
+        "access_request_due",
+        [capacities.role("archivist", otherwise=capacities.role("caseworker"))],
+        lambda language: {
+            "number": event.reference,
+            "day": show_date(event.due_on, language),
+            "link": links.operator(f"/innsyn/{event.request_id}"),
+        },
+        about=f"{event.request_id}:{event.due_on}",
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import date
 
 import pytest
 
@@ -60,9 +60,7 @@ def test_an_extension_does_not_apply_to_six_weeks_that_start_later(
     assert driver.look(case, CASEWORKER).deemed_at == end_of_day(date(2026, 10, 22))
 
 
-def test_an_interim_answer_repeats_the_day_of_an_extension(driver: Driver, case: CaseView) -> None:
+def test_an_extension_replaces_the_interim_answer(driver: Driver, case: CaseView) -> None:
     extend(driver, case, special=False)
     driver.later(days=31)
-    driver.run_task("give_interim_answers")
-    [answer] = driver.published("interim_answer_given")
-    assert datetime.fromisoformat(answer["expected_by"]) == end_of_day(date(2026, 12, 1))
+    assert driver.run_task("give_interim_answers") == 0

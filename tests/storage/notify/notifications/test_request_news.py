@@ -43,9 +43,14 @@ def test_request_on_an_unassigned_case_goes_to_the_caseworkers(known: Driver) ->
 
 
 def test_firm_gets_the_answer_with_the_deadline_that_applies(known: Driver) -> None:
-    answer = {"time_limit": "permit", "settled": "granted", "due_at": AT, "reason": ""}
+    answer = {
+        "time_limit": "permit",
+        "settled": "granted",
+        "due_at": AT.replace(year=2099),
+        "reason": "",
+    }
     known.consume(happened(TimeRequestSettled, **answer))
-    assert "er innvilga. Arbeidet må starte innan 2. november 2026." in mailed(known)[FIRM_EMAIL]
+    assert "er innvilga. Arbeidet må starte innan 2. november 2099." in mailed(known)[FIRM_EMAIL]
 
 
 def test_firm_is_told_when_its_request_about_the_start_deadline_is_obsolete(known: Driver) -> None:

@@ -21,7 +21,7 @@ access:
   contact_help: An email or postal address.
   is_party: Is the requester a party to the case?
   public_help: Access under the Freedom of Information Act.
-  party_help: Access under section 18 of the Public Administration Act. Check the requester's identity.
+  party_help: Access under §[access_request] of the Public Administration Act. Check the requester's identity.
   party: Party
   received_on: Received
   due_on: Deadline
@@ -88,6 +88,7 @@ trail:
     access_request: Access request
   did:
     access_request_registered: Access request registered
+    access_request_due: Reminder of an access request sent
     access_request_changed: Access request changed
     access_request_answered: Access request answered
     access_document_added: Document added to access request

@@ -21,7 +21,7 @@ access:
   contact_help: E-postadresse eller postadresse.
   is_party: Er den som spør, part i saken?
   public_help: Innsyn etter offentleglova.
-  party_help: Partsinnsyn etter forvaltningsloven § 18. Kontroller hvem som spør.
+  party_help: Partsinnsyn etter forvaltningsloven §[access_request]. Kontroller hvem som spør.
   party: Part
   received_on: Mottatt
   due_on: Svarfrist
@@ -88,6 +88,7 @@ trail:
     access_request: Innsynskrav
   did:
     access_request_registered: Innsynskrav registrert
+    access_request_due: Minnet om innsynskrav
     access_request_changed: Innsynskrav endret
     access_request_answered: Innsynskrav besvart
     access_document_added: Dokument lagt til i innsynskrav

@@ -21,7 +21,7 @@ access:
   contact_help: E-postadresse eller postadresse.
   is_party: Er den som spør, part i saka?
   public_help: Innsyn etter offentleglova.
-  party_help: Partsinnsyn etter forvaltningslova § 18. Kontroller kven som spør.
+  party_help: Partsinnsyn etter forvaltningslova §[access_request]. Kontroller kven som spør.
   party: Part
   received_on: Motteke
   due_on: Svarfrist
@@ -88,6 +88,7 @@ trail:
     access_request: Innsynskrav
   did:
     access_request_registered: Innsynskrav registrert
+    access_request_due: Minna om innsynskrav
     access_request_changed: Innsynskrav endra
     access_request_answered: Innsynskrav svara på
     access_document_added: Dokument lagt til i innsynskrav

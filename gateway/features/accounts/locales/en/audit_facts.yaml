@@ -95,6 +95,9 @@ audit:
     following_title: Type of the follow-up case
     for_whom: Responsible
     former: Previously
+    water_off: The water is off
+    former_pays_orders: The previous firm pays
+    open_orders: Open orders
     former_contact: Previous contact
     given_at: Given
     given_by: Assigned by

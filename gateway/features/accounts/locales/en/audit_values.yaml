@@ -65,6 +65,7 @@ audit:
       waiting: Waiting
     step:
       admitted: Admitted
+      timely: In time
       announced: Notice given
       dropped: Notice withdrawn
       reversed: Reversed

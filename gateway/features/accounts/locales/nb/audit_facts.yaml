@@ -95,6 +95,9 @@ audit:
     following_title: Sakstype for ny sak
     for_whom: Ansvarlig
     former: Tidligere
+    water_off: Vannet er stengt
+    former_pays_orders: Tidligere foretak betaler
+    open_orders: Åpne bestillinger
     former_contact: Tidligere kontaktperson
     given_at: Gitt
     given_by: Fordelt av

@@ -65,6 +65,7 @@ audit:
       waiting: Venter
     step:
       admitted: Tatt under behandling
+      timely: I tide
       announced: Varslet
       dropped: Varselet er trukket
       reversed: Omgjort av eget tiltak

@@ -95,6 +95,9 @@ audit:
     following_title: Sakstype for ny sak
     for_whom: Ansvarleg
     former: Tidlegare
+    water_off: Vatnet er stengt
+    former_pays_orders: Tidlegare føretak betaler
+    open_orders: Opne bestillingar
     former_contact: Tidlegare kontaktperson
     given_at: Gjeve
     given_by: Fordelt av

@@ -65,6 +65,7 @@ audit:
       waiting: Ventar
     step:
       admitted: Teken under behandling
+      timely: I tide
       announced: Varsla
       dropped: Varselet er trekt
       reversed: Gjort om av eige tiltak

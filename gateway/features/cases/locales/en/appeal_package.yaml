@@ -14,7 +14,7 @@ appeals:
   the_body: the appeal body
   letter: Letter to the appeal body
   letter_words: |-
-    We refer the appeal in case {number} to you for a decision (Public Administration Act, section 33).
+    We refer the appeal in case {number} to you for a decision (Public Administration Act, §[forwarding]).
 
     We have considered the appeal and uphold our decision.
   prepare_again: Rewrite letter

@@ -107,6 +107,7 @@ case:
   expected_long: We expect to respond by {day}.
   answer: Expected response
   answer_by: "Reply deadline: {day}."
+  was_due: The deadline was {day}.
   firm_answers_by: "The applicant's deadline: {day}."
   submitted: Submitted {day}
   firm: Firm
@@ -216,6 +217,7 @@ decision:
   proposed: 'Proposal: {outcome}'
   by: Decided by {name} on {day}
   appeal: "Appeal deadline: {day}"
+  appeal_ended: The appeal period ended on {day}
 outcome:
   approved: Approved
   approved_with_conditions: Approved with conditions

@@ -37,6 +37,7 @@ reason:
   permit_ended: The case was closed with its permit, and reopens if that applies again.
 field:
   orders_cancelled: The firm has ordered work that is not done. It will be cancelled.
+  period_has_ended: The period applied for is over, so the permit would expire at once. If the applicant needs a new period, ask for it in a deficiency letter.
   approval_is_lost: The applicant loses the approval until a new decision is made. Use this ground only if that does no harm, for example if the applicant asked for it.
   not_granted: The case has an exemption or revised plans that are not granted.
   reversal_appealed: The reversal is appealed. If the appeal succeeds, this decision is set aside.
@@ -117,20 +118,21 @@ reversal:
   what_is_wrong: What is wrong with the decision, and what may change?
   respond_by: Deadline for comments
   reverse_words: The decision is set aside at once, and orders that are not done are cancelled. The applicant gets a letter. The case is then decided in the usual way, with a new appeal period and no new fee.
-  why: Ground for reversal (Public Administration Act § 35)
+  why: Ground for reversal (Public Administration Act §[reversal])
   ground:
     invalid: The decision is invalid
     other_basis: Another act, the decision itself or general rules allow it
     no_detriment: The change is to no party’s detriment
     not_notified: The decision has not reached the applicant
   notice_omitted: Exception from advance notice
-  notice_help: If the reversal is to the applicant’s detriment, a notice must have run out, unless an exception applies (§ 16).
+  notice_help: If the reversal is to the applicant’s detriment, a notice must have run out, unless an exception applies (§[advance_notice]).
   no_exception: No exception
   omitted:
     heard: The applicant has already commented, or had time to
     urgent: The reversal might otherwise come too late
     no_address: The applicant has no known address
   announced: We are considering reversing the decision. It applies until further notice. The applicant may comment in a message up to and including {day}.
+  comments_ended: We are considering reversing the decision. It applies until further notice. The deadline for comments was {day}.
   announced_staff: The applicant has notice of reversal, and may comment up to and including {day}.
   reversed: The decision was reversed on {day}.
   appeal: Appeal against the reversal

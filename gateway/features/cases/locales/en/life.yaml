@@ -15,6 +15,7 @@ action:
   appeal: Appeal against the decision
   withdraw_appeal: Withdraw the appeal
   admit_appeal: Consider the late appeal
+  confirm_timely: The appeal was in time
   reject_appeal: Dismiss the appeal
   send_on_appeal: Mark as sent to the appeal body
   overturn_decision: Overturn the decision
@@ -22,12 +23,13 @@ action:
   close: Close the case
   close_unanswered: Close without reply
   reopen: Reopen the case
-  extend: Extend the deadline
+  extend: Give a new response date
   report_start: Report start of work
 timeline:
   appeal: Appeal received
   withdraw_appeal: Appeal withdrawn
   admit_appeal: Late appeal accepted for consideration
+  confirm_timely: The appeal was in time
   reject_appeal: Appeal dismissed
   send_on_appeal: Appeal sent to the appeal body
   overturn_decision: Decision overturned
@@ -35,14 +37,15 @@ timeline:
   close: Case closed
   close_unanswered: Closed without reply
   reopen: Case reopened
-  extend: Deadline extended
+  extend: New response date
   report_start: Start of work reported
   remind: Deficiency letter reminder
   warn_of_lapse: Warning that the approval will lapse
   lapse: Approval lapsed
   answer_interim: Interim answer sent
 reason:
-  limit_passed: The deadline has passed or is not running.
+  limit_passed: The deadline is not running.
+  over_a_year: The decision is more than a year old, so a late appeal cannot be considered.
   closing_not_announced: The case can be closed without a reply once the applicant has been warned and the notice period has ended.
   nothing_to_appeal: The case has no decision that can be appealed.
   appeal_not_late: The appeal was received on time.
@@ -54,7 +57,7 @@ reason:
   not_yet: It is too early for this.
 refusal:
   CaseChanged: "The case has changed since you opened this page: the applicant has submitted something, the proposal has changed, or the case was reopened. Review it again first."
-  LimitPassed: The deadline has passed or is not running, so it cannot be extended.
+  LimitPassed: The deadline is not running, so it cannot be moved.
   BadExtension: The new date must be later than the one given to the applicant.
   ClosingNotAnnounced: The case can be closed without a reply once the applicant has been warned and the notice period has ended.
   NothingToAppeal: The case has no decision that can be appealed.
@@ -95,7 +98,7 @@ life:
   reason_help: The applicant can see this.
   reason_optional: Note to the applicant
   until: New response date
-  until_help: The applicant will be notified. You must do this before the deadline passes.
+  until_help: The applicant is notified. A deadline that has passed is not extended, and the case still counts as late.
   close_words: The case will be closed and the applicant notified.
   close_unanswered_words: The applicant gets a letter saying that the case was closed because it did not reply, and that a new application is needed.
   take_note: Accept notice
@@ -118,6 +121,7 @@ appeals:
   title: Appeal
   own: Appeal case {number}
   received: Received {day}
+  posted: Posted {day}
   limit: "Appeal deadline: {day}"
   body: 'Appeal body: {body}'
   state:

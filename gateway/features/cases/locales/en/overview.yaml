@@ -12,6 +12,8 @@ start:
     work: Document and report completion
     owner_waiting: Get the owner's confirmation
     owner_objected: Follow up the owner's objection
+    warn_neighbours: Notify those who will lose their water
+    new_time: Choose a new time for the order
   at_least: '{count}+'
   due_today: Due today
   lists: "Other lists"

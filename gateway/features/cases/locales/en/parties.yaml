@@ -37,6 +37,8 @@ parties:
   continues: Replaces case {number}
   transfer: Change firm
   transfer_lead: Both firms will be notified. The previous firm immediately loses access to new documents.
+  payer_new: The new firm
+  orders_payer: Who pays for the open orders?
   ended: The case has ended, and cannot be transferred to a firm.
   new_firm: Organisation number of the new firm
   reason: Reason

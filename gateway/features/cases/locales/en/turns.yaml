@@ -27,7 +27,7 @@ dialogue:
 question:
   open: Unanswered question
   for_firm: We have asked you a question. Reply under Messages.
-  delay: The appellant asks for the decision to be suspended until the appeal is decided (Public Administration Act, section 42). Reply in a message.
+  delay: The appellant asks for the decision to be suspended until the appeal is decided (Public Administration Act, §[deferral]). Reply in a message.
   asked: The firm has asked a question and is waiting for an answer.
   read: Read and reply
   settle: No reply needed

@@ -14,7 +14,7 @@ appeals:
   the_body: klageinstansen
   letter: Brev til klageinstansen
   letter_words: |-
-    Vi sender klagen i sak {number} til dere for avgjørelse (forvaltningsloven § 33).
+    Vi sender klagen i sak {number} til dere for avgjørelse (forvaltningsloven §[forwarding]).
 
     Vi har vurdert klagen og endrer ikke vedtaket.
   prepare_again: Skriv brevet på nytt

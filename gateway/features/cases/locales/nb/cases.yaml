@@ -107,6 +107,7 @@ case:
   expected_long: Vi regner med å svare innen {day}.
   answer: Forventet svar
   answer_by: 'Svarfrist: {day}.'
+  was_due: Fristen var {day}.
   firm_answers_by: "Søkerens frist: {day}."
   submitted: Sendt inn {day}
   firm: Foretak
@@ -216,6 +217,7 @@ decision:
   proposed: 'Forslag: {outcome}'
   by: Vedtatt av {name} {day}
   appeal: 'Klagefrist: {day}'
+  appeal_ended: Klagefristen gikk ut {day}
 outcome:
   approved: Godkjent
   approved_with_conditions: Godkjent med vilkår

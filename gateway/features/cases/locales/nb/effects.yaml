@@ -37,6 +37,7 @@ reason:
   permit_ended: Saken ble avsluttet sammen med tillatelsen, og åpnes hvis den gjelder igjen.
 field:
   orders_cancelled: Foretaket har bestilt arbeid som ikke er utført. Det blir avlyst.
+  period_has_ended: Perioden det er søkt om, er over, så tillatelsen går ut med en gang. Trenger søkeren en ny periode, ber du om den i et mangelbrev.
   approval_is_lost: Søkeren mister godkjenningen til det er gjort et nytt vedtak. Bruk denne grunnen bare når det ikke er til skade, for eksempel når søkeren selv har bedt om det.
   not_granted: Saken har en dispensasjon eller reviderte planer som ikke er innvilget.
   reversal_appealed: Omgjøringen er påklaget. Fører klagen fram, blir dette vedtaket opphevet.
@@ -117,20 +118,21 @@ reversal:
   what_is_wrong: Hva er galt med vedtaket, og hva vurderer dere å endre?
   respond_by: Frist for å uttale seg
   reverse_words: Vedtaket oppheves straks, og bestillinger som ikke er utført, avlyses. Søkeren får et brev. Saken får så et nytt vedtak på vanlig måte, med ny klagefrist og uten nytt gebyr.
-  why: Grunn til omgjøring (forvaltningsloven § 35)
+  why: Grunn til omgjøring (forvaltningsloven §[reversal])
   ground:
     invalid: Vedtaket er ugyldig
     other_basis: Annen lov, vedtaket selv eller alminnelige regler gir adgang
     no_detriment: Endringen er ikke til skade for noen part
     not_notified: Vedtaket er ikke kommet fram til søkeren
   notice_omitted: Unntak fra forhåndsvarsel
-  notice_help: Er omgjøringen til skade for søkeren, må fristen i et varsel være ute, hvis ikke et unntak gjelder (§ 16).
+  notice_help: Er omgjøringen til skade for søkeren, må fristen i et varsel være ute, hvis ikke et unntak gjelder (§[advance_notice]).
   no_exception: Ingen unntak
   omitted:
     heard: Søkeren har alt uttalt seg, eller hatt tid til det
     urgent: Omgjøringen kan ellers komme for sent
     no_address: Søkeren har ingen kjent adresse
   announced: Vi vurderer å omgjøre vedtaket. Det gjelder inntil videre. Søkeren kan uttale seg i en melding til og med {day}.
+  comments_ended: Vi vurderer å omgjøre vedtaket. Det gjelder inntil videre. Fristen for å uttale seg var {day}.
   announced_staff: Søkeren er varslet om omgjøring, og kan uttale seg til og med {day}.
   reversed: Vedtaket ble omgjort {day}.
   appeal: Klag på omgjøringen

@@ -15,6 +15,7 @@ action:
   appeal: Klag på vedtaket
   withdraw_appeal: Trekk klagen
   admit_appeal: Behandle klagen selv om den er for sen
+  confirm_timely: Klagen var i tide
   reject_appeal: Avvis klagen
   send_on_appeal: Meld at klagen er sendt til klageinstansen
   overturn_decision: Opphev vedtaket
@@ -22,12 +23,13 @@ action:
   close: Avslutt saken
   close_unanswered: Avslutt uten svar
   reopen: Åpne saken igjen
-  extend: Forleng fristen
+  extend: Gi ny dato for svar
   report_start: Meld oppstart
 timeline:
   appeal: Klage mottatt
   withdraw_appeal: Klagen er trukket
   admit_appeal: Klagen behandles selv om den er for sen
+  confirm_timely: Klagen var i tide
   reject_appeal: Klagen er avvist
   send_on_appeal: Klagen er sendt til klageinstansen
   overturn_decision: Vedtaket er opphevet
@@ -35,14 +37,15 @@ timeline:
   close: Saken er avsluttet
   close_unanswered: Avsluttet uten svar
   reopen: Saken er åpnet igjen
-  extend: Fristen er forlenget
+  extend: Ny dato for svar
   report_start: Oppstart meldt
   remind: Påminning om mangelbrev
   warn_of_lapse: Varsel om at godkjenningen faller bort
   lapse: Godkjenningen er falt bort
   answer_interim: Foreløpig svar sendt
 reason:
-  limit_passed: Fristen er ute eller løper ikke.
+  limit_passed: Fristen løper ikke.
+  over_a_year: Det er mer enn ett år siden vedtaket. En for sen klage kan da ikke behandles.
   closing_not_announced: Saken kan avsluttes uten svar når søkeren er varslet og varslingstiden er ute.
   nothing_to_appeal: Saken har ikke et vedtak som kan påklages.
   appeal_not_late: Klagen kom i tide.
@@ -54,7 +57,7 @@ reason:
   not_yet: Det er for tidlig å gjøre dette.
 refusal:
   CaseChanged: "Saken er endret etter at du åpnet siden: søkeren har sendt noe, forslaget er et annet, eller saken er åpnet igjen. Les den på nytt først."
-  LimitPassed: Fristen er ute eller løper ikke, og kan ikke forlenges.
+  LimitPassed: Fristen løper ikke, og kan ikke flyttes.
   BadExtension: Den nye datoen må være senere enn den søkeren har fått.
   ClosingNotAnnounced: Saken kan avsluttes uten svar når søkeren er varslet og varslingstiden er ute.
   NothingToAppeal: Saken har ikke et vedtak som kan påklages.
@@ -95,7 +98,7 @@ life:
   reason_help: Søkeren får lese den.
   reason_optional: Merknad til søkeren
   until: Ny dato for svar
-  until_help: Søkeren får beskjed. Må gjøres før fristen går ut.
+  until_help: Søkeren får beskjed. Er fristen ute, forlenges den ikke, og saken står fortsatt som forsinket.
   close_words: Saken avsluttes og søkeren får beskjed.
   close_unanswered_words: Søkeren får et brev om at saken er avsluttet uten svar, og at det trengs en ny søknad.
   take_note: Ta til etterretning
@@ -118,6 +121,7 @@ appeals:
   title: Klage
   own: Klagesak {number}
   received: Mottatt {day}
+  posted: Postlagt {day}
   limit: 'Klagefrist: {day}'
   body: 'Klageinstans: {body}'
   state:

@@ -12,6 +12,8 @@ start:
     work: Dokumenter og meld ferdig
     owner_waiting: Få eierens bekreftelse
     owner_objected: Følg opp eierens innsigelse
+    warn_neighbours: Varsle dem som mister vannet
+    new_time: Velg ny tid for bestillingen
   at_least: '{count}+'
   due_today: Frist i dag
   lists: "Andre lister"

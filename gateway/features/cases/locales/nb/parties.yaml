@@ -37,6 +37,8 @@ parties:
   continues: Overtar etter sak {number}
   transfer: Bytt foretak
   transfer_lead: Begge foretakene får beskjed. Det gamle mister tilgangen til nye dokumenter med det samme.
+  payer_new: Det nye foretaket
+  orders_payer: Hvem betaler for de åpne bestillingene?
   ended: Saken er avsluttet og kan ikke overføres til et foretak.
   new_firm: Organisasjonsnummeret til det nye foretaket
   reason: Begrunnelse

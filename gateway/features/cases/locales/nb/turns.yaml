@@ -27,7 +27,7 @@ dialogue:
 question:
   open: Ubesvart spørsmål
   for_firm: Vi har spurt dere om noe. Svar under Meldinger.
-  delay: Klageren ber om at vedtaket ikke settes i verk før klagen er avgjort (forvaltningsloven § 42). Svar i en melding.
+  delay: Klageren ber om at vedtaket ikke settes i verk før klagen er avgjort (forvaltningsloven §[deferral]). Svar i en melding.
   asked: Foretaket har stilt et spørsmål, og venter på svar.
   read: Les og svar
   settle: Trenger ikke svar

@@ -14,7 +14,7 @@ appeals:
   the_body: klageinstansen
   letter: Brev til klageinstansen
   letter_words: |-
-    Vi sender klaga i sak {number} til dykk for avgjerd (forvaltningslova § 33).
+    Vi sender klaga i sak {number} til dykk for avgjerd (forvaltningslova §[forwarding]).
 
     Vi har vurdert klaga og endrar ikkje vedtaket.
   prepare_again: Skriv brevet på nytt

@@ -107,6 +107,7 @@ case:
   expected_long: Vi reknar med å svare innan {day}.
   answer: Forventa svar
   answer_by: 'Svarfrist: {day}.'
+  was_due: Fristen var {day}.
   firm_answers_by: "Fristen til søkjaren: {day}."
   submitted: Sendt inn {day}
   firm: Føretak
@@ -216,6 +217,7 @@ decision:
   proposed: 'Forslag: {outcome}'
   by: Vedteke av {name} {day}
   appeal: 'Klagefrist: {day}'
+  appeal_ended: Klagefristen gjekk ut {day}
 outcome:
   approved: Godkjent
   approved_with_conditions: Godkjent med vilkår

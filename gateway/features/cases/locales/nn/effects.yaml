@@ -37,6 +37,7 @@ reason:
   permit_ended: Saka vart avslutta saman med løyvet, og blir opna om det gjeld igjen.
 field:
   orders_cancelled: Føretaket har bestilt arbeid som ikkje er utført. Det blir avlyst.
+  period_has_ended: Perioden det er søkt om, er over, så løyvet går ut med ein gong. Treng søkjaren ein ny periode, ber du om han i eit mangelbrev.
   approval_is_lost: Søkjaren mistar godkjenninga til det er gjort eit nytt vedtak. Bruk denne grunnen berre når det ikkje er til skade, til dømes når søkjaren sjølv har bede om det.
   not_granted: Saka har ein dispensasjon eller reviderte planar som ikkje er innvilga.
   reversal_appealed: Omgjeringa er påklaga. Fører klaga fram, blir dette vedtaket oppheva.
@@ -117,20 +118,21 @@ reversal:
   what_is_wrong: Kva er gale med vedtaket, og kva vurderer de å endre?
   respond_by: Frist for å uttale seg
   reverse_words: Vedtaket blir oppheva straks, og bestillingar som ikkje er utførte, blir avlyste. Søkjaren får eit brev. Saka får så eit nytt vedtak på vanleg måte, med ny klagefrist og utan nytt gebyr.
-  why: Grunn til omgjering (forvaltningslova § 35)
+  why: Grunn til omgjering (forvaltningslova §[reversal])
   ground:
     invalid: Vedtaket er ugyldig
     other_basis: Anna lov, vedtaket sjølv eller allmenne reglar gir høve
     no_detriment: Endringa er ikkje til skade for nokon part
     not_notified: Vedtaket er ikkje kome fram til søkjaren
   notice_omitted: Unntak frå førehandsvarsel
-  notice_help: Er omgjeringa til skade for søkjaren, må fristen i eit varsel vere ute, om ikkje eit unntak gjeld (§ 16).
+  notice_help: Er omgjeringa til skade for søkjaren, må fristen i eit varsel vere ute, om ikkje eit unntak gjeld (§[advance_notice]).
   no_exception: Ingen unntak
   omitted:
     heard: Søkjaren har alt uttalt seg, eller hatt tid til det
     urgent: Omgjeringa kan elles kome for seint
     no_address: Søkjaren har inga kjend adresse
   announced: Vi vurderer å gjere om vedtaket. Det gjeld inntil vidare. Søkjaren kan uttale seg i ei melding til og med {day}.
+  comments_ended: Vi vurderer å gjere om vedtaket. Det gjeld inntil vidare. Fristen for å uttale seg var {day}.
   announced_staff: Søkjaren er varsla om omgjering, og kan uttale seg til og med {day}.
   reversed: Vedtaket vart gjort om {day}.
   appeal: Klag på omgjeringa

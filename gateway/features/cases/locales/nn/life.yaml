@@ -15,6 +15,7 @@ action:
   appeal: Klag på vedtaket
   withdraw_appeal: Trekk klaga
   admit_appeal: Handsam klaga sjølv om ho er for sein
+  confirm_timely: Klaga var i tide
   reject_appeal: Avvis klaga
   send_on_appeal: Meld at klaga er send til klageinstansen
   overturn_decision: Opphev vedtaket
@@ -22,12 +23,13 @@ action:
   close: Avslutt saka
   close_unanswered: Avslutt utan svar
   reopen: Opne saka att
-  extend: Forleng fristen
+  extend: Gi ny dato for svar
   report_start: Meld oppstart
 timeline:
   appeal: Klage motteken
   withdraw_appeal: Klaga er trekt
   admit_appeal: Klaga blir handsama sjølv om ho er for sein
+  confirm_timely: Klaga var i tide
   reject_appeal: Klaga er avvist
   send_on_appeal: Klaga er send til klageinstansen
   overturn_decision: Vedtaket er oppheva
@@ -35,14 +37,15 @@ timeline:
   close: Saka er avslutta
   close_unanswered: Avslutta utan svar
   reopen: Saka er opna att
-  extend: Fristen er forlengd
+  extend: Ny dato for svar
   report_start: Oppstart meld
   remind: Påminning om mangelbrev
   warn_of_lapse: Varsel om at godkjenninga fell bort
   lapse: Godkjenninga er fallen bort
   answer_interim: Førebels svar sendt
 reason:
-  limit_passed: Fristen er ute eller går ikkje.
+  limit_passed: Fristen går ikkje.
+  over_a_year: Det er meir enn eitt år sidan vedtaket. Ei for sein klage kan då ikkje handsamast.
   closing_not_announced: Saka kan avsluttast utan svar når søkjaren er varsla og varslingstida er ute.
   nothing_to_appeal: Saka har ikkje eit vedtak ein kan klage på.
   appeal_not_late: Klaga kom i tide.
@@ -54,7 +57,7 @@ reason:
   not_yet: Det er for tidleg å gjere dette.
 refusal:
   CaseChanged: "Saka er endra etter at du opna sida: søkjaren har sendt noko, forslaget er eit anna, eller saka er opna att. Les ho på nytt først."
-  LimitPassed: Fristen er ute eller går ikkje, og kan ikkje forlengjast.
+  LimitPassed: Fristen går ikkje, og kan ikkje flyttast.
   BadExtension: Den nye datoen må vere seinare enn den søkjaren har fått.
   ClosingNotAnnounced: Saka kan avsluttast utan svar når søkjaren er varsla og varslingstida er ute.
   NothingToAppeal: Saka har ikkje eit vedtak ein kan klage på.
@@ -95,7 +98,7 @@ life:
   reason_help: Søkjaren får lese ho.
   reason_optional: Merknad til søkjaren
   until: Ny dato for svar
-  until_help: Søkjaren får beskjed. Må gjerast før fristen går ut.
+  until_help: Søkjaren får beskjed. Er fristen ute, blir han ikkje forlengd, og saka står framleis som forseinka.
   close_words: Saka blir avslutta og søkjaren får beskjed.
   close_unanswered_words: Søkjaren får eit brev om at saka er avslutta utan svar, og at det trengst ein ny søknad.
   take_note: Ta til etterretning
@@ -118,6 +121,7 @@ appeals:
   title: Klage
   own: Klagesak {number}
   received: Motteken {day}
+  posted: Postlagd {day}
   limit: 'Klagefrist: {day}'
   body: 'Klageinstans: {body}'
   state:

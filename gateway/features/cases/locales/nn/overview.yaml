@@ -12,6 +12,8 @@ start:
     work: Dokumenter og meld ferdig
     owner_waiting: Få stadfesting frå eigaren
     owner_objected: Følg opp motsegna frå eigaren
+    warn_neighbours: Varsle dei som mistar vatnet
+    new_time: Vel ny tid for bestillinga
   at_least: '{count}+'
   due_today: Frist i dag
   lists: "Andre lister"

@@ -37,6 +37,8 @@ parties:
   continues: Tek over etter sak {number}
   transfer: Byt føretak
   transfer_lead: Begge føretaka får beskjed. Det gamle mistar tilgangen til nye dokument med det same.
+  payer_new: Det nye føretaket
+  orders_payer: Kven betaler for dei opne bestillingane?
   ended: Saka er avslutta og kan ikkje overførast til eit føretak.
   new_firm: Organisasjonsnummeret til det nye føretaket
   reason: Grunngiving

@@ -27,7 +27,7 @@ dialogue:
 question:
   open: Spørsmål utan svar
   for_firm: Vi har spurt dykk om noko. Svar under Meldingar.
-  delay: Klagaren ber om at vedtaket ikkje blir sett i verk før klaga er avgjord (forvaltningslova § 42). Svar i ei melding.
+  delay: Klagaren ber om at vedtaket ikkje blir sett i verk før klaga er avgjord (forvaltningslova §[deferral]). Svar i ei melding.
   asked: Føretaket har stilt eit spørsmål, og ventar på svar.
   read: Les og svar
   settle: Treng ikkje svar

@@ -17,6 +17,7 @@ timeline:
   return_documentation: Documentation returned
   approve_documentation: Documentation approved
   remind_of_documentation: Documentation reminder
+  remind_of_work: Reminder to report completion
   order_work: Work ordered
   order_change: Order changed
   order_cancel: Order cancelled
@@ -34,6 +35,7 @@ timeline:
 reason:
   no_time: Schedule the order first.
   no_crew: Choose a crew under “Reschedule” first.
+  time_passed: The time has passed. Set a new time.
   too_late_to_undo: More than 24 hours have passed.
   followed: The water has since been turned on or off, or the case has ended. Undo that first.
   not_shut_off: The shut-off is not marked as done. Mark it first, or reject it if the water was not shut off.
@@ -113,8 +115,10 @@ trail:
     documentation_returned: Documentation returned
     documentation_approved: Documentation approved
     documentation_reminded: Documentation reminder sent
+    work_reminded: Completion reminder sent
     urgent_order_registered: Urgent order registered
     order_placed: Work ordered
+    order_unanswered: Reminder of an unanswered order sent
     order_planned: Order scheduled
     order_rejected: Order rejected
     order_postponed: Order postponed
@@ -133,6 +137,8 @@ sent_message:
   order_to_tell_anew: Those affected must be notified again
   order_changed: New time for an order
   documentation_overdue: Notice of missing documentation
+  work_reminder: Reminder to report completion
+  order_missed: The order needs a new time
   order_moved: Order rescheduled
   turn_on_missing: Water is off
   turn_on_reopened: Turn-on reopened
@@ -146,6 +152,7 @@ sent_message:
   part_delivered_anew: Documentation resubmitted
   documentation_reminder: Documentation reminder
   documentation_late: Notice of late documentation
+  work_late: Notice of work not reported as completed
 way:
   step:
     sent: Submitted
@@ -214,6 +221,8 @@ work:
   return_item: Needs correcting
   undo_item: Undo “Approve”
   mend: Something needs correcting. See the details under “Work”.
+  chased_staff: The work should have been finished. The applicant has been asked to report it.
+  chased: Is the work finished? Report it as completed, or ask for more time.
   mend_staff: The applicant must make a correction.
   look_again: We are reviewing what you resubmitted. If the trench is open, do not backfill it yet.
   look_again_staff: The applicant has resubmitted something. Review it under “Documentation”.

@@ -17,6 +17,7 @@ timeline:
   return_documentation: Dokumentasjonen er sendt tilbake
   approve_documentation: Dokumentasjonen er godkjent
   remind_of_documentation: Påminning om dokumentasjon
+  remind_of_work: Påminning om å melde ferdig
   order_work: Arbeid bestilt
   order_change: Bestilling endret
   order_cancel: Bestilling avbestilt
@@ -34,6 +35,7 @@ timeline:
 reason:
   no_time: Gi bestillingen en tid først.
   no_crew: Velg et arbeidslag under «Gi ny tid» først.
+  time_passed: Tiden er passert. Sett en ny tid.
   too_late_to_undo: Det er mer enn et døgn siden.
   followed: Vannet er satt på eller stengt siden, eller saken er avsluttet. Angre det siste først.
   not_shut_off: Stengingen er ikke meldt utført. Meld den utført først, eller avvis den hvis vannet ikke ble stengt.
@@ -113,8 +115,10 @@ trail:
     documentation_returned: Dokumentasjon returnert
     documentation_approved: Dokumentasjon godkjent
     documentation_reminded: Minnet om dokumentasjon
+    work_reminded: Minnet om å melde ferdig
     urgent_order_registered: Hasteoppdrag registrert
     order_placed: Arbeid bestilt
+    order_unanswered: Minnet om ubesvart bestilling
     order_planned: Bestilling planlagt
     order_rejected: Bestilling avvist
     order_postponed: Bestilling utsatt
@@ -133,6 +137,8 @@ sent_message:
   order_to_tell_anew: Berørte må varsles på nytt
   order_changed: Ny tid for en bestilling
   documentation_overdue: Varsel om at dokumentasjon mangler
+  work_reminder: Påminning om å melde ferdig
+  order_missed: Bestillingen trenger en ny tid
   order_moved: Bestilling har fått ny tid
   turn_on_missing: Vannet er stengt
   turn_on_reopened: Påsetting åpnet igjen
@@ -146,6 +152,7 @@ sent_message:
   part_delivered_anew: Dokumentasjon levert på nytt
   documentation_reminder: Påminning om dokumentasjon
   documentation_late: Varsel om sen dokumentasjon
+  work_late: Varsel om arbeid som ikke er meldt ferdig
 way:
   step:
     sent: Sendt inn
@@ -214,6 +221,8 @@ work:
   return_item: Må rettes
   undo_item: Angre «Godkjenn»
   mend: Noe må rettes. Se hva det er under «Arbeidet».
+  chased_staff: Arbeidet skulle vært ferdig. Søkeren er bedt om å melde det ferdig.
+  chased: Er arbeidet ferdig? Meld det ferdig, eller be om mer tid.
   mend_staff: Søkeren skal rette noe.
   look_again: Vi ser på det dere har levert på nytt. Er grøften åpen, så vent med å fylle igjen.
   look_again_staff: Søkeren har levert noe på nytt. Se på det under «Dokumentasjon».

@@ -17,6 +17,7 @@ timeline:
   return_documentation: Dokumentasjonen er send tilbake
   approve_documentation: Dokumentasjonen er godkjend
   remind_of_documentation: Påminning om dokumentasjon
+  remind_of_work: Påminning om å melde ferdig
   order_work: Arbeid bestilt
   order_change: Bestilling endra
   order_cancel: Bestilling avbestilt
@@ -34,6 +35,7 @@ timeline:
 reason:
   no_time: Gi bestillinga ei tid først.
   no_crew: Vel eit arbeidslag under «Gi ny tid» først.
+  time_passed: Tida er passert. Set ei ny tid.
   too_late_to_undo: Det er meir enn eit døgn sidan.
   followed: Vatnet er sett på eller stengt sidan, eller saka er avslutta. Angre det siste først.
   not_shut_off: Stenginga er ikkje meld utført. Meld henne utført først, eller avvis henne om vatnet ikkje vart stengt.
@@ -113,8 +115,10 @@ trail:
     documentation_returned: Dokumentasjon returnert
     documentation_approved: Dokumentasjon godkjend
     documentation_reminded: Minna om dokumentasjon
+    work_reminded: Minna om å melde ferdig
     urgent_order_registered: Hasteoppdrag registrert
     order_placed: Arbeid bestilt
+    order_unanswered: Minna om bestilling utan svar
     order_planned: Bestilling planlagd
     order_rejected: Bestilling avvist
     order_postponed: Bestilling utsett
@@ -133,6 +137,8 @@ sent_message:
   order_to_tell_anew: Dei det gjeld må varslast på nytt
   order_changed: Ny tid for ei bestilling
   documentation_overdue: Varsel om at dokumentasjon manglar
+  work_reminder: Påminning om å melde ferdig
+  order_missed: Bestillinga treng ei ny tid
   order_moved: Bestilling har fått ny tid
   turn_on_missing: Vatnet er stengt
   turn_on_reopened: Påsetjing opna att
@@ -146,6 +152,7 @@ sent_message:
   part_delivered_anew: Dokumentasjon levert på nytt
   documentation_reminder: Påminning om dokumentasjon
   documentation_late: Varsel om sein dokumentasjon
+  work_late: Varsel om arbeid som ikkje er meldt ferdig
 way:
   step:
     sent: Innsend
@@ -214,6 +221,8 @@ work:
   return_item: Må rettast
   undo_item: Angre «Godkjenn»
   mend: Noko må rettast. Sjå kva det er under «Arbeidet».
+  chased_staff: Arbeidet skulle vore ferdig. Søkjaren er beden om å melde det ferdig.
+  chased: Er arbeidet ferdig? Meld det ferdig, eller be om meir tid.
   mend_staff: Søkjaren skal rette noko.
   look_again: Vi ser på det de har levert på nytt. Er grøfta open, så vent med å fylle att.
   look_again_staff: Søkjaren har levert noko på nytt. Sjå på det under «Dokumentasjon».

@@ -59,7 +59,7 @@ journal:
   shielded: Skjermet
   kept: Skjermet for foretakene
   basis: Hjemmel
-  basis_help: Foretak er part i saken. Det de kan nektes innsyn i, følger av forvaltningsloven §§ 18 og 19.
+  basis_help: Foretak er part i saken. Det de kan nektes innsyn i, følger av forvaltningsloven §[party_access].
   basis_choose: Velg hjemmel
   basis_none: Ikke skjermet
   reason: Begrunnelse

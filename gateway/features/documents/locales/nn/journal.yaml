@@ -59,7 +59,7 @@ journal:
   shielded: Skjerma
   kept: Skjerma for føretaka
   basis: Heimel
-  basis_help: Føretak er part i saka. Det dei kan nektast innsyn i, følgjer av forvaltningslova §§ 18 og 19.
+  basis_help: Føretak er part i saka. Det dei kan nektast innsyn i, følgjer av forvaltningslova §[party_access].
   basis_choose: Vel heimel
   basis_none: Ikkje skjerma
   reason: Grunngiving

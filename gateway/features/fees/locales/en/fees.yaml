@@ -31,12 +31,16 @@ fees:
   add: Save the price
   basis: Invoice basis
   basis_lead: Fees that are ready to be invoiced.
+  own_lead: What your firm has been charged and credited. Use the list to check your invoice.
+  own: Fees
   sum: 'Total for the period: {amount} plus {vat} in VAT'
   download: Download as CSV
   date: Date
   firm: Payer
   job: Property and client
   net: Excluding VAT
+  gross: Including VAT
+  own_job: Property and reference
   remark: Remark
   vat: '{percent}% VAT'
   withdrawn: Withdrawn during handling
@@ -45,7 +49,7 @@ fees:
   correct: Correct the line
   correct_confirm: Charge again
   right_amount: Right amount without VAT
-  to_applicant: Charge whoever has the case now
+  to_applicant: Charge the present applicant
   waive: Waive
   waive_confirm: Credit the fee
   reason: Reason
@@ -58,7 +62,7 @@ refusal:
 field:
   price_item_unknown: Choose a case type, an order or a wasted trip from the list.
   price_backdated: Choose today or later. A price cannot be backdated.
-  line_corrected: The line is already corrected. Correct the new line instead.
+  line_corrected: The line has been corrected, or is for something that was undone. Correct the newest line instead.
   price_amount: Enter an amount from 0 to 10 million with at most two decimals, for example 1250.50.
   invoice_period_backwards: The end date cannot be before the start date.
 trail:

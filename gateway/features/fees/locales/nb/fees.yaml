@@ -31,12 +31,16 @@ fees:
   add: Lagre prisen
   basis: Fakturagrunnlag
   basis_lead: Gebyrer som er klare til å faktureres.
+  own_lead: Det foretaket er belastet og kreditert. Bruk listen til å kontrollere fakturaen.
+  own: Gebyrer
   sum: 'Sum i perioden: {amount} pluss {vat} i mva.'
   download: Last ned som CSV
   date: Dato
   firm: Betaler
   job: Eiendom og kunde
   net: Uten mva.
+  gross: Med mva.
+  own_job: Eiendom og referanse
   remark: Merknad
   vat: '{percent} % mva.'
   withdrawn: Trukket under behandling
@@ -58,7 +62,7 @@ refusal:
 field:
   price_item_unknown: Velg en sakstype, en bestilling eller bomtur fra listen.
   price_backdated: Velg i dag eller senere. En pris kan ikke gjelde bakover i tid.
-  line_corrected: Linjen er alt rettet. Rett den nye linjen i stedet.
+  line_corrected: Linjen er alt rettet, eller gjelder noe som er angret. Rett den nyeste linjen i stedet.
   price_amount: Skriv et beløp fra 0 til 10 millioner med høyst to desimaler, for eksempel 1250,50.
   invoice_period_backwards: Sluttdatoen kan ikke være før startdatoen.
 trail:

@@ -31,12 +31,16 @@ fees:
   add: Lagre prisen
   basis: Fakturagrunnlag
   basis_lead: Gebyr som er klare til å fakturerast.
+  own_lead: Det føretaket er belasta og kreditert. Bruk lista til å kontrollere fakturaen.
+  own: Gebyr
   sum: 'Sum i perioden: {amount} pluss {vat} i mva.'
   download: Last ned som CSV
   date: Dato
   firm: Betalar
   job: Eigedom og kunde
   net: Utan mva.
+  gross: Med mva.
+  own_job: Eigedom og referanse
   remark: Merknad
   vat: '{percent} % mva.'
   withdrawn: Trekt under behandling
@@ -58,7 +62,7 @@ refusal:
 field:
   price_item_unknown: Vel ein sakstype, ei bestilling eller bomtur frå lista.
   price_backdated: Vel i dag eller seinare. Ein pris kan ikkje gjelde bakover i tid.
-  line_corrected: Linja er alt retta. Rett den nye linja i staden.
+  line_corrected: Linja er alt retta, eller gjeld noko som er angra. Rett den nyaste linja i staden.
   price_amount: Skriv eit beløp frå 0 til 10 millionar med høgst to desimalar, til dømes 1250,50.
   invoice_period_backwards: Sluttdatoen kan ikkje vere før startdatoen.
 trail:

@@ -4,6 +4,7 @@ requests:
   kind:
     letter: More time to reply
     permit: More time to start
+    work: More time to finish
     takeover: Takeover
   state:
     waiting: Awaiting an answer
@@ -15,12 +16,15 @@ requests:
   move:
     letter: 'Reply deadline: from {old} to {new}.'
     permit: 'Deadline for starting: from {old} to {new}.'
+    work: "Deadline for reporting completion: from {old} to {new}."
   deadline:
     letter: The reply is due by {day}.
     permit: Work must start by {day}.
+    work: "Deadline for reporting completion: {day}."
   on_hold:
     letter: We will not close the case while the request awaits an answer.
     permit: The permit will not lapse while the request awaits an answer.
+    work: We send no reminders while the request awaits an answer.
   ask_time: Ask for more time
   until: New deadline
   latest: No later than {day}.
@@ -54,6 +58,7 @@ field:
   not_after_deadline: Choose a day after the current deadline.
   letter_extension_too_long: The deadline can be moved by at most twelve weeks at a time.
   permit_extension_too_long: The deadline can be moved by at most one year at a time.
+  work_extension_too_long: Choose a day at most one year ahead.
   why_refused: Explain why the applicant does not get more time.
 refusal:
   FirmRequestNotFound: We cannot find the request.
@@ -90,6 +95,7 @@ audit:
     time_limit:
       letter: Reply deadline
       permit: Deadline for starting
+      work: Deadline for reporting completion
     settled:
       granted: Granted
       refused: Refused

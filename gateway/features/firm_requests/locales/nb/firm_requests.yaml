@@ -4,6 +4,7 @@ requests:
   kind:
     letter: Mer tid til å svare
     permit: Mer tid til å starte
+    work: Mer tid til å bli ferdig
     takeover: Overta saken
   state:
     waiting: Venter på svar
@@ -15,12 +16,15 @@ requests:
   move:
     letter: 'Svarfrist: fra {old} til {new}.'
     permit: 'Frist for oppstart: fra {old} til {new}.'
+    work: "Frist for å melde ferdig: fra {old} til {new}."
   deadline:
     letter: Svarfristen er {day}.
     permit: Arbeidet må starte innen {day}.
+    work: "Frist for å melde ferdig: {day}."
   on_hold:
     letter: Vi avslutter ikke saken mens forespørselen venter på svar.
     permit: Tillatelsen faller ikke bort mens forespørselen venter på svar.
+    work: Vi purrer ikke mens forespørselen venter på svar.
   ask_time: Be om mer tid
   until: Ny frist
   latest: Senest {day}.
@@ -54,6 +58,7 @@ field:
   not_after_deadline: Velg en dag etter fristen som gjelder nå.
   letter_extension_too_long: Fristen kan flyttes høyst tolv uker om gangen.
   permit_extension_too_long: Fristen kan flyttes høyst ett år om gangen.
+  work_extension_too_long: Velg en dag høyst ett år fram i tid.
   why_refused: Skriv hvorfor søkeren ikke får mer tid.
 refusal:
   FirmRequestNotFound: Vi finner ikke forespørselen.
@@ -90,6 +95,7 @@ audit:
     time_limit:
       letter: Svarfrist
       permit: Frist for oppstart
+      work: Frist for å melde ferdig
     settled:
       granted: Innvilget
       refused: Avslått

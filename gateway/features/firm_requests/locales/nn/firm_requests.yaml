@@ -4,6 +4,7 @@ requests:
   kind:
     letter: Meir tid til å svare
     permit: Meir tid til å starte
+    work: Meir tid til å bli ferdig
     takeover: Ta over saka
   state:
     waiting: Ventar på svar
@@ -15,12 +16,15 @@ requests:
   move:
     letter: 'Svarfrist: frå {old} til {new}.'
     permit: 'Frist for oppstart: frå {old} til {new}.'
+    work: "Frist for å melde ferdig: frå {old} til {new}."
   deadline:
     letter: Svarfristen er {day}.
     permit: Arbeidet må starte innan {day}.
+    work: "Frist for å melde ferdig: {day}."
   on_hold:
     letter: Vi avsluttar ikkje saka medan førespurnaden ventar på svar.
     permit: Løyvet fell ikkje bort medan førespurnaden ventar på svar.
+    work: Vi purrar ikkje medan førespurnaden ventar på svar.
   ask_time: Be om meir tid
   until: Ny frist
   latest: Seinast {day}.
@@ -54,6 +58,7 @@ field:
   not_after_deadline: Vel ein dag etter fristen som gjeld no.
   letter_extension_too_long: Fristen kan flyttast høgst tolv veker om gongen.
   permit_extension_too_long: Fristen kan flyttast høgst eitt år om gongen.
+  work_extension_too_long: Vel ein dag høgst eitt år fram i tid.
   why_refused: Skriv kvifor søkjaren ikkje får meir tid.
 refusal:
   FirmRequestNotFound: Vi finn ikkje førespurnaden.
@@ -90,6 +95,7 @@ audit:
     time_limit:
       letter: Svarfrist
       permit: Frist for oppstart
+      work: Frist for å melde ferdig
     settled:
       granted: Innvilga
       refused: Avslått

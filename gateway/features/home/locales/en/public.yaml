@@ -30,6 +30,7 @@ find:
   register_here: The firm is not registered yet. You can register it here in a few minutes.
 firm:
   orgnr: Org. no.
+  archive_letter: The portal does not hand the decision letter over to the archive. Download it and register it in the archive system.
   status:
     registering: Registering
     waiting: Awaiting approval

@@ -30,6 +30,7 @@ find:
   register_here: Foretaket er ikke registrert ennå. Registrer det her, det tar noen minutter.
 firm:
   orgnr: Org.nr.
+  archive_letter: Vedtaksbrevet går ikke til arkivet fra portalen. Last det ned, og journalfør det i arkivsystemet.
   status:
     registering: Under registrering
     waiting: Venter på godkjenning

@@ -30,6 +30,7 @@ find:
   register_here: Føretaket er ikkje registrert enno. Registrer det her, det tek nokre minutt.
 firm:
   orgnr: Org.nr.
+  archive_letter: Vedtaksbrevet går ikkje til arkivet frå portalen. Last det ned, og journalfør det i arkivsystemet.
   status:
     registering: Under registrering
     waiting: Ventar på godkjenning

@@ -111,6 +111,7 @@ orders:
   turn_on_later: We will order it later
   again: Order again
   told_wrong_time: Those affected were given the wrong time. Notify them again.
+  missed: The time passed before the order was confirmed. It needs a new time.
   new_time_untold: Those affected have not been notified of the new time.
   urgent_sent: The duty officer has been alerted and will call you. If you do not get a call soon, call {phone}.
   save: Save

@@ -111,6 +111,7 @@ orders:
   turn_on_later: Vi bestiller det senere
   again: Bestill på nytt
   told_wrong_time: De berørte har fått feil tid. Varsle dem på nytt.
+  missed: Tiden er passert uten at bestillingen ble bekreftet. Den trenger en ny tid.
   new_time_untold: Berørte er ikke varslet om den nye tiden.
   urgent_sent: 'Vakten er varslet og ringer dere. Hører dere ikke noe snart, ring {phone}.'
   save: Lagre

@@ -111,6 +111,7 @@ orders:
   turn_on_later: Vi bestiller det seinare
   again: Bestill på nytt
   told_wrong_time: Dei det gjeld har fått feil tid. Varsle dei på nytt.
+  missed: Tida er passert utan at bestillinga vart stadfesta. Ho treng ei ny tid.
   new_time_untold: Dei det gjeld er ikkje varsla om den nye tida.
   urgent_sent: 'Vakta er varsla og ringjer dykk. Høyrer de ikkje noko snart, ring {phone}.'
   save: Lagre

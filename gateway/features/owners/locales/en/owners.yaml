@@ -93,7 +93,7 @@ owner:
   held_refused: "The work must wait. {name}, {number}, was not granted on {day}. The firm or we can give you the decision. You may appeal to us in writing within three weeks of learning of it."
   may_be_reversed: We are considering reversing the decision. You may send us your comments up to and including {day}.
   corrected: "The decision is corrected: {what}"
-  reversed: "We have reversed the decision (Public Administration Act § 35): {ground}. You may appeal the reversal to us in writing within three weeks of learning of it."
+  reversed: "We have reversed the decision (Public Administration Act §[reversal]): {ground}. You may appeal the reversal to us in writing within three weeks of learning of it."
   set_aside: The earlier decision no longer applies.
   no_order: The notice has fulfilled no order. If you have received one, contact us.
   firm_pays: We invoice the applicant, which is usually the firm.

@@ -93,7 +93,7 @@ owner:
   held_refused: "Arbeidet må vente. {name}, {number}, ble ikke innvilget {day}. Foretaket eller vi kan gi deg vedtaket. Du kan klage skriftlig til oss innen tre uker fra du fikk vite om det."
   may_be_reversed: Vi vurderer å omgjøre vedtaket. Du kan uttale deg til oss til og med {day}.
   corrected: "Vedtaket er rettet: {what}"
-  reversed: "Vi har omgjort vedtaket (forvaltningsloven § 35): {ground}. Du kan klage på omgjøringen skriftlig til oss innen tre uker fra du fikk vite om den."
+  reversed: "Vi har omgjort vedtaket (forvaltningsloven §[reversal]): {ground}. Du kan klage på omgjøringen skriftlig til oss innen tre uker fra du fikk vite om den."
   set_aside: Det tidligere vedtaket gjelder ikke lenger.
   no_order: Meldingen har ikke oppfylt noe pålegg. Har du fått et pålegg, bør du ta kontakt med oss.
   firm_pays: Vi fakturerer søkeren, som vanligvis er foretaket.

@@ -93,7 +93,7 @@ owner:
   held_refused: "Arbeidet må vente. {name}, {number}, vart ikkje innvilga {day}. Føretaket eller vi kan gi deg vedtaket. Du kan klage skriftleg til oss innan tre veker frå du fekk vite om det."
   may_be_reversed: Vi vurderer å gjere om vedtaket. Du kan uttale deg til oss til og med {day}.
   corrected: "Vedtaket er retta: {what}"
-  reversed: "Vi har gjort om vedtaket (forvaltningslova § 35): {ground}. Du kan klage på omgjeringa skriftleg til oss innan tre veker frå du fekk vite om ho."
+  reversed: "Vi har gjort om vedtaket (forvaltningslova §[reversal]): {ground}. Du kan klage på omgjeringa skriftleg til oss innan tre veker frå du fekk vite om ho."
   set_aside: Det tidlegare vedtaket gjeld ikkje lenger.
   no_order: Meldinga har ikkje oppfylt noko pålegg. Har du fått eit pålegg, bør du ta kontakt med oss.
   firm_pays: Vi fakturerer søkjaren, som vanlegvis er føretaket.

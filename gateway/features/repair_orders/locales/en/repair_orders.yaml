@@ -35,7 +35,7 @@ repair:
     fulfilled: The order is fulfilled
     revoked: Revoked and closed
   next:
-    advance_notice: An approver can issue the order. The case enters the queue when the deadline has passed.
+    advance_notice: An approver can issue the order. The case is in the queue once the deadline has passed.
     ordered: The case closes when you accept the plumber's notice.
     overdue: Follow up the owner. An approver can issue a new order with a new deadline.
     fulfilled: It reopens if you undo the acceptance of the notice.

@@ -35,7 +35,7 @@ repair:
     fulfilled: Pålegget er oppfylt
     revoked: Opphevet og avsluttet
   next:
-    advance_notice: En godkjenner kan gi pålegget. Saken kommer i køen når fristen er ute.
+    advance_notice: En godkjenner kan gi pålegget. Saken står i køen fra fristen er ute.
     ordered: Saken avsluttes når dere godtar rørleggerens melding.
     overdue: Følg opp eieren. En godkjenner kan gi nytt pålegg med ny frist.
     fulfilled: Det åpnes igjen hvis dere angrer godkjenningen av meldingen.

@@ -35,7 +35,7 @@ repair:
     fulfilled: Pålegget er oppfylt
     revoked: Oppheva og avslutta
   next:
-    advance_notice: Ein godkjennar kan gi pålegget. Saka kjem i køen når fristen er ute.
+    advance_notice: Ein godkjennar kan gi pålegget. Saka står i køen frå fristen er ute.
     ordered: Saka blir avslutta når de godtek meldinga frå røyrleggjaren.
     overdue: Følg opp eigaren. Ein godkjennar kan gi nytt pålegg med ny frist.
     fulfilled: Det blir opna igjen om de angrar godkjenninga av meldinga.

@@ -35,6 +35,8 @@ from_applicant:
   delivered: What is delivered?
   appeal_text: What is the appeal about?
   appeal_help: This text is in the letter to the appeal body.
+  posted_on_help: The date of the postmark. The appeal is in time if it was posted by the deadline.
+  posted_on: Posted on
   submit: Register
   registered: Received {day}. Registered by {name}.
   registered_by: registered by {name}
@@ -58,13 +60,18 @@ posting:
   tab: Letters
   must_post: The letter must be posted.
   none: No letters here.
+  overtaken:
+    case_changed: Outdated. The case has changed since the letter was written, so it should not be sent.
+    date_passed: Outdated. The date in the letter has passed, so the recipient needs a new one.
+  replace: Write again
+  wrong_address: The address has since been corrected to {address}. If the letter did not arrive, move it back to “Not sent” and send it again.
   choose_all: Select all
   shown: Showing {shown} of {total}.
   written: Written {day}
   print: Print the selected
   print_help: Print on one side, so that each letter has its own sheets.
   sent_on: Day sent
-  sent_on_help: Periods for appeals and replies count from this day.
+  sent_on_help: Reply periods run from this day, and appeal periods from three working days later.
   mark_sent: Mark as sent
   undo: Move back to "Not sent"
   appeal_waits: The appeal period begins when the letter has been sent.
@@ -77,6 +84,7 @@ posting:
     receive: The case was given a number
     remind_of_documentation: Reminder written
     remind_of_duty: Reminder written
+    remind_of_work: Reminder written
     warn_of_lapse: Warning of lapse written
 unlinked:
   title: Appeals not linked to their decision
@@ -102,6 +110,8 @@ timeline:
   link_appeal: The appeal was linked to the decision
   settle_unlinked_appeal: The appeal was settled in another way
   post_letter: Letter sent
+  notify_of_transfer: Letter to the applicant about the firm
+  reissue_letter: The letter was written again
   unpost_letter: The letter has not been sent after all
 sent_message:
   case_attached: Attached to a case
@@ -109,5 +119,7 @@ trail:
   did:
     registration_corrected: Registration corrected
     posting_recorded: Periods updated after posting
+    person_notified: Letter to the applicant written
+    receipt_reissued: Receipt written again
     letter_posted: A letter's day of sending changed
     posting_changed: Changed whether a letter is to be sent

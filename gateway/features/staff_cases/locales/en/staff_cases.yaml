@@ -51,6 +51,8 @@ field:
   text_or_scan: Write what the applicant answered, or attach a copy.
   tick_letters: Tick at least one letter.
   sent_on_range: Choose a day from when the letter in case {number} was written up to today.
+  posted_on_range: Choose a day between the decision and the receipt of the appeal.
+  permit_expired: The permit has expired. To use the connection, you must apply again.
   deadline_range: Choose a day from tomorrow to three years ahead.
   owner_may_comment: The deadline for comments has not passed. Wait, or tick the box if the owner has commented or the case cannot wait.
   property_not_found: We did not find one single property. Choose an address from the list, or enter the cadastral number.

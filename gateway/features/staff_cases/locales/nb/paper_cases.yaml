@@ -35,6 +35,8 @@ from_applicant:
   delivered: Hva er levert?
   appeal_text: Hva gjelder klagen?
   appeal_help: Teksten står i brevet til klageinstansen.
+  posted_on_help: Datoen på poststempelet. Klagen er i tide hvis den er postlagt innen fristen.
+  posted_on: Postlagt
   submit: Registrer
   registered: Mottatt {day}. Registrert av {name}.
   registered_by: registrert av {name}
@@ -58,13 +60,18 @@ posting:
   tab: Brev
   must_post: Brevet må sendes i posten.
   none: Ingen brev her.
+  overtaken:
+    case_changed: Utdatert. Saken er endret siden brevet ble skrevet, så det bør ikke sendes.
+    date_passed: Utdatert. Datoen i brevet er passert, så mottakeren trenger en ny.
+  replace: Skriv på nytt
+  wrong_address: Adressen er siden rettet til {address}. Kom ikke brevet fram, flytter du det tilbake til «Ikke sendt» og sender det på nytt.
   choose_all: Velg alle
   shown: Viser {shown} av {total}.
   written: Skrevet {day}
   print: Skriv ut de valgte
   print_help: Skriv ut ensidig, så hvert brev får sine egne ark.
   sent_on: Sendt dato
-  sent_on_help: Klagefrister og svarfrister regnes fra denne dagen.
+  sent_on_help: Svarfrister regnes fra denne dagen, og klagefrister fra tre virkedager senere.
   mark_sent: Merk som sendt
   undo: Flytt tilbake til «Ikke sendt»
   appeal_waits: Klagefristen begynner å løpe når brevet er sendt.
@@ -77,6 +84,7 @@ posting:
     receive: Saken har fått saksnummer
     remind_of_documentation: Påminning skrevet
     remind_of_duty: Påminning skrevet
+    remind_of_work: Påminning skrevet
     warn_of_lapse: Varsel om bortfall skrevet
 unlinked:
   title: Klager som ikke er knyttet til vedtaket
@@ -102,6 +110,8 @@ timeline:
   link_appeal: Klagen er knyttet til vedtaket
   settle_unlinked_appeal: Klagen er fulgt opp på annen måte
   post_letter: Brev sendt
+  notify_of_transfer: Brev til søkeren om foretaket
+  reissue_letter: Brevet er skrevet på nytt
   unpost_letter: Brevet er likevel ikke sendt
 sent_message:
   case_attached: Knyttet til en sak
@@ -109,5 +119,7 @@ trail:
   did:
     registration_corrected: Registrering rettet
     posting_recorded: Frister oppdatert etter utsending
+    person_notified: Brev skrevet til søkeren
+    receipt_reissued: Kvittering skrevet på nytt
     letter_posted: Sendt dato for brev endret
     posting_changed: Endret om et brev skal sendes

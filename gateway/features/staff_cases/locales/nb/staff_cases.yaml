@@ -51,6 +51,8 @@ field:
   text_or_scan: Skriv hva søkeren svarte, eller legg ved en kopi.
   tick_letters: Kryss av for minst ett brev.
   sent_on_range: Velg en dag fra brevet i sak {number} ble skrevet, til og med i dag.
+  posted_on_range: Velg en dag fra vedtaket til klagen kom.
+  permit_expired: Tillatelsen har gått ut. Skal tilkoblingen brukes, må dere søke på nytt.
   deadline_range: Velg en dag fra i morgen til tre år fram.
   owner_may_comment: Fristen for å uttale seg er ikke ute. Vent, eller kryss av hvis eieren har uttalt seg eller saken ikke kan vente.
   property_not_found: Vi fant ikke én bestemt eiendom. Velg en adresse fra listen, eller skriv gårds- og bruksnummer.

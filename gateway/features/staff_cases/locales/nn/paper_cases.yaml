@@ -35,6 +35,8 @@ from_applicant:
   delivered: Kva er levert?
   appeal_text: Kva gjeld klaga?
   appeal_help: Teksten står i brevet til klageinstansen.
+  posted_on_help: Datoen på poststempelet. Klaga er i tide om ho er postlagd innan fristen.
+  posted_on: Postlagd
   submit: Registrer
   registered: Motteke {day}. Registrert av {name}.
   registered_by: registrert av {name}
@@ -58,13 +60,18 @@ posting:
   tab: Brev
   must_post: Brevet må sendast i posten.
   none: Ingen brev her.
+  overtaken:
+    case_changed: Utdatert. Saka er endra sidan brevet vart skrive, så det bør ikkje sendast.
+    date_passed: Utdatert. Datoen i brevet er passert, så mottakaren treng ein ny.
+  replace: Skriv på nytt
+  wrong_address: Adressa er sidan retta til {address}. Kom ikkje brevet fram, flyttar du det tilbake til «Ikkje sendt» og sender det på nytt.
   choose_all: Vel alle
   shown: Viser {shown} av {total}.
   written: Skrive {day}
   print: Skriv ut dei valde
   print_help: Skriv ut einsidig, så kvart brev får sine eigne ark.
   sent_on: Sendt dato
-  sent_on_help: Klagefristar og svarfristar blir rekna frå denne dagen.
+  sent_on_help: Svarfristar blir rekna frå denne dagen, og klagefristar frå tre verkedagar seinare.
   mark_sent: Merk som sendt
   undo: Flytt tilbake til «Ikkje sendt»
   appeal_waits: Klagefristen byrjar å gå når brevet er sendt.
@@ -77,6 +84,7 @@ posting:
     receive: Saka har fått saksnummer
     remind_of_documentation: Påminning skriven
     remind_of_duty: Påminning skriven
+    remind_of_work: Påminning skriven
     warn_of_lapse: Varsel om bortfall skrive
 unlinked:
   title: Klager som ikkje er knytte til vedtaket
@@ -102,6 +110,8 @@ timeline:
   link_appeal: Klaga er knytt til vedtaket
   settle_unlinked_appeal: Klaga er følgd opp på annan måte
   post_letter: Brev sendt
+  notify_of_transfer: Brev til søkjaren om føretaket
+  reissue_letter: Brevet er skrive på nytt
   unpost_letter: Brevet er likevel ikkje sendt
 sent_message:
   case_attached: Knytt til ei sak
@@ -109,5 +119,7 @@ trail:
   did:
     registration_corrected: Registrering retta
     posting_recorded: Fristar oppdaterte etter utsending
+    person_notified: Brev skrive til søkjaren
+    receipt_reissued: Kvittering skriven på nytt
     letter_posted: Sendt dato for brev endra
     posting_changed: Endra om eit brev skal sendast

@@ -51,6 +51,8 @@ field:
   text_or_scan: Skriv kva søkjaren svara, eller legg ved ein kopi.
   tick_letters: Kryss av for minst eitt brev.
   sent_on_range: Vel ein dag frå brevet i sak {number} vart skrive, til og med i dag.
+  posted_on_range: Vel ein dag frå vedtaket til klaga kom.
+  permit_expired: Løyvet har gått ut. Skal tilkoplinga brukast, må de søkje på nytt.
   deadline_range: Vel ein dag frå i morgon til tre år fram.
   owner_may_comment: Fristen for å uttale seg er ikkje ute. Vent, eller kryss av om eigaren har uttalt seg eller saka ikkje kan vente.
   property_not_found: Vi fann ikkje éin bestemt eigedom. Vel ei adresse frå lista, eller skriv gards- og bruksnummer.

@@ -80,6 +80,7 @@ wording:
     filename: File name
     firm: Firm
     former: Previous firm
+    pending: What is pending in the case
     gone: The merged firm
     gone_orgnr: Organisation number of the merged firm
     items: The list of items

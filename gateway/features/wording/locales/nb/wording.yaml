@@ -80,6 +80,7 @@ wording:
     filename: Filnavn
     firm: Foretak
     former: Tidligere foretak
+    pending: Det som gjenstår i saken
     gone: Foretaket som er slått sammen
     gone_orgnr: Org.nr. til det sammenslåtte foretaket
     items: Listen med punkter

@@ -80,6 +80,7 @@ wording:
     filename: Filnamn
     firm: Føretak
     former: Tidlegare føretak
+    pending: Det som står att i saka
     gone: Føretaket som er slått saman
     gone_orgnr: Org.nr. til det samanslåtte føretaket
     items: Lista med punkt

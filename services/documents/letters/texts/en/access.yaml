@@ -5,7 +5,7 @@ access:
   received: 'We received your request on {day}. It concerns:'
   law:
     public: We have handled the request under the Freedom of Information Act (offl.), which also refers to the Public Administration Act (fvl.).
-    party: We have handled the request as one from a party under section 18 of the Public Administration Act (fvl.), and under the Freedom of Information Act (offl.).
+    party: We have handled the request as one from a party under §[access_request] of the Public Administration Act (fvl.), and under the Freedom of Information Act (offl.).
   outcome:
     full: You are given access to the documents.
     partial: You are given partial access.
@@ -19,8 +19,8 @@ access:
   note: Remark
   rights: You may appeal
   appeal:
-    public: If you have not received everything you asked for, you may appeal within three weeks of receiving this letter (Freedom of Information Act section 32, Public Administration Act section 29).
-    party: If you have not received everything you asked for, you may appeal within three weeks of receiving this letter (Public Administration Act sections 21 and 29, Freedom of Information Act section 32).
+    public: If you have not received everything you asked for, you may appeal within three weeks of receiving this letter (Freedom of Information Act section 32, Public Administration Act §[appeal_period]).
+    party: If you have not received everything you asked for, you may appeal within three weeks of receiving this letter (Public Administration Act §[access_appeal], Freedom of Information Act section 32).
   appeal_how: Send the appeal to us and quote {reference}. If we do not change our decision, we will forward the appeal to the County Governor.
   reasons: Within three weeks of receiving a refusal, you may demand further reasons. We will give them in writing within ten working days of your demand (Freedom of Information Act section 31).
   redacted_mark: (redacted)

@@ -4,11 +4,11 @@ by_post:
     next_zone: The case goes to {zone}. We will answer by letter.
     summary_heading: What we have registered
   deficiency:
-    how: Reply by post or e-mail, and give the case number. If you need more time, tell us before the deadline.
+    how: Send your answer by post or e-mail, and give the case number. If you need more time, tell us before the deadline. If this letter was sent after its date, the deadline is extended by the same number of days.
     marked: See page {page} of the document.
   decision:
     appeal_stands: If you have received an earlier letter about this decision, the period runs from that letter.
-    appeal_how: Send us the appeal in writing, by post or e-mail. Say which decision you appeal, what you want changed, and why (section 32 of the Public Administration Act).
+    appeal_how: Send us the appeal in writing, by post or e-mail. Say which decision you appeal, what you want changed, and why (§[appeal_form] of the Public Administration Act).
   acceptance:
     next: Tell us which firm will do the work, unless it is already done.
   closing:
@@ -30,6 +30,7 @@ by_post:
     remind: The deadline for replying to the deficiency letter was {day}. Unless we have a reply within ten working days of sending this letter, we may close the case without considering it.
     remind_of_documentation: The work is reported as completed, but some documentation is missing. The deadline is {day}. Contact us if you are unsure what remains.
     remind_of_duty: We remind you of the obligation below, which follows from the permit. The deadline is {day}. Write to us when it is fulfilled.
+    remind_of_work: The work has not been reported as completed. The deadline is {day}. Report it and send us the documentation, or ask for more time.
     warn_of_lapse: We have no report that the work has started. Unless it starts by {day}, the permit lapses. Tell us when it has begun.
     lapse: The work was not reported as started in time, and the permit no longer applies. To do the work, you must apply again.
     return_documentation: We cannot approve the documentation yet. Correct what is listed below, and send it to us by {day}.
@@ -39,14 +40,15 @@ by_post:
     undo_work_report: "We have cancelled the report that the work was started or completed. Report it again when the time comes. The reason is:"
     reopen: "We have reopened the case. The reason is:"
     reopen_notice: "Our answer to the notice no longer applies, and we are handling it again. Do not start the work until you have a new answer. The reason is:"
-    admit_appeal: The appeal came after the deadline, but we will consider it (Public Administration Act section 31).
+    admit_appeal: The appeal came after the deadline, but we will consider it (Public Administration Act §[late_appeal]).
     reject_appeal: "We dismiss the appeal, and the decision remains in force. You may appeal this dismissal to us in writing within three weeks of receiving this letter. The reason for it is:"
     send_on_appeal: We have not changed the decision, and have forwarded the appeal to the appeal body, which will decide it.
     overturn_decision: The appeal has succeeded. The decision no longer applies, and the case is being handled again.
     uphold_decision: The appeal body has decided the appeal, and the decision remains in force.
     notify_of_appeal: Another party has appealed the decision in this case. The decision applies until the appeal is settled, but it may be changed. Contact us if you want a copy of the appeal or wish to comment.
+    notify_of_transfer: The firm named above now follows up the case for you in Entreprenørportalen, and gets our messages. If this is wrong, please tell us.
     notify_of_withdrawn_appeal: The other party has withdrawn the appeal, and the decision remains in force.
-    announce_reversal: "We are considering reversing the decision in the case (Public Administration Act § 35). You may comment by {day}. The reason is:"
+    announce_reversal: "We are considering reversing the decision in the case (Public Administration Act §[reversal]). You may comment by {day}. The reason is:"
     drop_reversal: "We withdraw the notice of reversal, and the decision stands. The reason is:"
     reverse_decision: "We set the decision aside, and will decide the case again. If work was approved, it must wait for the new decision. The reason is:"
     overturn_reversal: The appeal against the reversal has succeeded, and the case will get a new decision in line with that.
@@ -54,8 +56,13 @@ by_post:
     end_permit: "The permit has ended, and you need no longer report on it. The reason is:"
     restore_permit: "The permit was ended by mistake. It applies again, with the same obligations. The reason is:"
     cancel_appeal: An appeal was registered on this case by mistake. You can disregard it, and the decision remains in force.
+  # The same, when the deadline has passed.
+  late:
+    remind_of_documentation: The work is reported as completed, but some documentation is missing. The deadline was {day}. Send it as soon as you can.
+    remind_of_duty: We have had no report on the obligation below, which follows from the permit. The deadline was {day}. Tell us as soon as it is fulfilled.
+    remind_of_work: The work has not been reported as completed. The deadline was {day}. Report it and send us the documentation, or ask for more time.
   other_party:
-    admit_appeal: The other party's appeal came after the deadline, but we will consider it (Public Administration Act section 31).
+    admit_appeal: The other party's appeal came after the deadline, but we will consider it (Public Administration Act §[late_appeal]).
     reject_appeal: "We have rejected the other party's appeal, and the decision remains in force. The appellant can appeal the rejection."
     send_on_appeal: We have not changed the decision, and have sent the other party's appeal to the appeal body, which will decide it.
     overturn_decision: The other party's appeal has succeeded. The decision no longer applies, and the case will be handled again. Wait with the work until you get a new decision.

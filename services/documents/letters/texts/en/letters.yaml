@@ -63,7 +63,8 @@ deficiency:
 interim:
   filename: "Interim answer"
   title: "Interim answer"
-  why: We received your case on {received}. We have not been able to decide it within a month because of our current caseload (Public Administration Act, section 11 a).
+  why: We received the case on {received}. We have not finished processing it (Public Administration Act, §[interim_answer]).
+  appeal: We received the appeal on {received}. We have not finished processing it (Public Administration Act, §[interim_answer]).
   expected: We will reply by {day}.
   open: We will process your case as soon as we can and let you know when it has been decided.
   nothing: You do not need to do anything now. We will contact you if we need more information.
@@ -87,13 +88,14 @@ decision:
   conditions_heading: Conditions
   conditions_note: The conditions are part of the decision. If they are not met, the approval does not apply.
   appeal_heading: You may appeal against the decision
-  appeal_limit: The time limit for an appeal is {weeks} weeks from the day you receive this letter (Public Administration Act, section 29).
+  appeal_limit: The time limit for an appeal is {weeks} weeks from the day you receive this letter (Public Administration Act, §[appeal_period]).
   appeal_until: "Deadline, counted from the date of this letter: {deadline}."
   appeal_stands: "The time limit for an appeal is the same as in the first letter: {deadline}."
-  appeal_how: You must appeal in writing, through the contractor portal, by post or by e-mail. State which decision you are appealing against, what you want changed and why (Public Administration Act, section 32).
+  appeal_how: You must appeal in writing, through the contractor portal, by post or by e-mail. State which decision you are appealing against, what you want changed and why (Public Administration Act, §[appeal_form]).
+  appeal_sent: It is enough to post the appeal by the deadline (Public Administration Act, §[timely_appeal]). If you appeal electronically, check that you get an acknowledgement of receipt.
   appeal_who: If we do not change the decision, we will forward your appeal to the appeal body for a decision.
   appeal_to: "If we do not change the decision, we will forward your appeal to the appeal body for a decision. Appeal body: {body}."
-  appeal_rights: You have the right to see the case documents (Public Administration Act, sections 18 and 19). You may also ask for the decision not to be implemented until the appeal has been decided (section 42). Contact us if you need guidance.
+  appeal_rights: You have the right to see the case documents (Public Administration Act, §[party_access]). You may also ask for the decision not to be implemented until the appeal has been decided (§[deferral]). Contact us if you need guidance.
   work_heading: What is approved
   next_heading: What happens now?
   meaning:
@@ -200,6 +202,7 @@ firm_decision:
   filename: "Decision about the firm"
   next: What happens next
   questions: Contact us if you have any questions. Our contact details are at the bottom of every page in the portal.
+  appeal: You may appeal to us in writing within three weeks of receiving this letter (Public Administration Act, §[appeal_period]). State what you want changed and why. Unless we change the decision, we send the appeal to the appeal body. You have the right to see the case documents (§[party_access]), and may ask for the decision not to be implemented until the appeal has been decided (§[deferral]).
   title:
     approved: "The firm is approved"
     rejected: "The firm is not approved"
@@ -238,7 +241,7 @@ advance_notice:
   intro: "We are considering ordering a repair on the property. The case concerns:"
   due: "Deadline for comments: {day}"
   how: Write to us if you have comments. If the fault is repaired now, ask the plumber to report it to us with case number {number}.
-  nature: This is a notice under section 16 of the Public Administration Act, not a decision.
+  nature: This is a notice under §[advance_notice] of the Public Administration Act, not a decision.
 repair_order:
   filename: Repair order
   title: "Decision: repair order"

@@ -23,6 +23,7 @@ record:
     unit: Unit
     via: Link sent to
     agent: Authorised firm
+    appeal_body: Appeal body
   title:
     attach_firm: A firm has been attached to the case
     message_by_post: Letter to the applicant
@@ -31,6 +32,7 @@ record:
     remind: Warning that the case may be closed
     remind_of_documentation: Reminder of documentation
     remind_of_duty: Reminder of an obligation
+    remind_of_work: Reminder to report the work as completed
     warn_of_lapse: Warning that the permit will lapse
     application: 'Submitted form: {type}'
     answer: Answer to request for information {letter}
@@ -55,6 +57,7 @@ record:
     appeal: Appeal against the decision
     withdraw_appeal: The appeal is withdrawn
     notify_of_appeal: Notice of an appeal
+    notify_of_transfer: A firm has taken over the case
     notify_of_withdrawn_appeal: Notice that the appeal is withdrawn
     announce_reversal: Advance notice of the reversal of a decision
     drop_reversal: The notice of reversal is withdrawn
@@ -65,6 +68,7 @@ record:
     restore_permit: The permit applies again
     cancel_appeal: The appeal was registered by mistake
     admit_appeal: The appeal is admitted
+    confirm_timely: The appeal was in time
     reject_appeal: The appeal is dismissed
     send_on_appeal: The appeal is sent to the appeal body
     overturn_decision: The decision is overturned on appeal
@@ -99,15 +103,18 @@ record:
   registered_by: Registered by
   received: Received
   other_party: Another party
-reversal:
-  announce_reversal: This is an advance notice (Public Administration Act § 16), not a decision. The decision applies until we notify you otherwise. Write to us, and give the case number. You have the right to see the case's documents (§§ 18 and 19).
-  reverse_decision: You may appeal the reversal to us in writing within three weeks of receiving this letter (Public Administration Act §§ 28 and 29). Unless we change it, we send the appeal to the appeal body. You have the right to see the case's documents (§§ 18 and 19), and may ask that the reversal does not take effect until the appeal is decided (§ 42). The new decision has its own appeal period.
+# What the law says that these letters must contain.
+formal:
+  announce_reversal: This is an advance notice (Public Administration Act §[advance_notice]), not a decision. The decision applies until we notify you otherwise. Write to us, and give the case number. You have the right to see the case's documents (§[party_access]).
+  reverse_decision: You may appeal the reversal to us in writing within three weeks of receiving this letter (Public Administration Act §[right_of_appeal]). Unless we change it, we send the appeal to the appeal body. You have the right to see the case's documents (§[party_access]), and may ask that the reversal does not take effect until the appeal is decided (§[deferral]). The new decision has its own appeal period.
+  reject_appeal: If you appeal against the rejection and we do not change it, we send the appeal to the appeal body. You have the right to see the case documents (Public Administration Act, §[party_access]).
+  overturn_decision: If the decision is changed in your favour, you may claim substantial and necessary costs. The claim must reach us within three weeks of your receiving the new decision (Public Administration Act, §[costs]).
   ground:
-    no_detriment: The reversal is not to the detriment of anyone whom the decision is directed at or directly benefits (Public Administration Act § 35, first paragraph a).
-    not_notified: The decision had not reached you (Public Administration Act § 35, first paragraph b).
-    invalid: The decision must be deemed invalid (Public Administration Act § 35, first paragraph c).
-    other_basis: The right to reverse follows from another act, from the decision itself or from general administrative law (Public Administration Act § 35, fifth paragraph).
+    no_detriment: The reversal is not to the detriment of anyone whom the decision is directed at or directly benefits (Public Administration Act §[reversal_no_detriment]).
+    not_notified: The decision had not reached you (Public Administration Act §[reversal_not_notified]).
+    invalid: The decision must be deemed invalid (Public Administration Act §[reversal_invalid]).
+    other_basis: The right to reverse follows from another act, from the decision itself or from general administrative law (Public Administration Act §[reversal_other_basis]).
   notice_omitted:
-    heard: You have already commented on this, or had reasonable time to (Public Administration Act § 16).
-    urgent: We have not awaited your comments, because the reversal might then have come too late (Public Administration Act § 16, third paragraph a).
-    no_address: We gave no advance notice, because we had no known address (Public Administration Act § 16, third paragraph b).
+    heard: You have already commented on this, or had reasonable time to (Public Administration Act §[advance_notice]).
+    urgent: We have not awaited your comments, because the reversal might then have come too late (Public Administration Act §[no_notice_urgent]).
+    no_address: We gave no advance notice, because we had no known address (Public Administration Act §[no_notice_address]).

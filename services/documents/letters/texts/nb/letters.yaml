@@ -63,7 +63,8 @@ deficiency:
 interim:
   filename: "Foreløpig svar"
   title: "Foreløpig svar"
-  why: "Vi mottok saken {received}. Den er ikke ferdig behandlet innen en måned, fordi vi har flere saker til behandling enn vi rekker (forvaltningsloven § 11 a)."
+  why: Vi mottok saken {received}. Den er ennå ikke ferdig behandlet (forvaltningsloven §[interim_answer]).
+  appeal: Vi mottok klagen {received}. Den er ennå ikke ferdig behandlet (forvaltningsloven §[interim_answer]).
   expected: "Dere får svar senest {day}."
   open: "Vi behandler saken så snart vi kan, og gir beskjed når den er avgjort."
   nothing: "Dere trenger ikke gjøre noe nå. Trenger vi mer fra dere, tar vi kontakt."
@@ -87,13 +88,14 @@ decision:
   conditions_heading: Vilkår
   conditions_note: Vilkårene er en del av vedtaket. Blir de ikke fulgt, gjelder ikke godkjenningen.
   appeal_heading: Dere kan klage på vedtaket
-  appeal_limit: Klagefristen er {weeks} uker fra den dagen dere mottar dette brevet (forvaltningsloven § 29).
+  appeal_limit: Klagefristen er {weeks} uker fra den dagen dere mottar dette brevet (forvaltningsloven §[appeal_period]).
   appeal_until: "Fristen regnet fra datoen på brevet: {deadline}."
   appeal_stands: "Klagefristen er den samme som i det første brevet: {deadline}."
-  appeal_how: Klagen skal være skriftlig og sendes til oss i Entreprenørportalen, i posten eller på e-post. Skriv hvilket vedtak dere klager på, hva dere ønsker endret, og hvorfor (forvaltningsloven § 32).
+  appeal_how: Klagen skal være skriftlig og sendes til oss i Entreprenørportalen, i posten eller på e-post. Skriv hvilket vedtak dere klager på, hva dere ønsker endret, og hvorfor (forvaltningsloven §[appeal_form]).
+  appeal_sent: Det er nok at klagen er postlagt innen fristen (forvaltningsloven §[timely_appeal]). Klager dere elektronisk, må dere kontrollere at dere får bekreftet at vi har mottatt klagen.
   appeal_who: Endrer ikke vi vedtaket, sender vi klagen videre til klageinstansen, som avgjør den.
   appeal_to: "Endrer ikke vi vedtaket, sender vi klagen videre til klageinstansen, som avgjør den. Klageinstans: {body}."
-  appeal_rights: Dere har rett til å se dokumentene i saken (forvaltningsloven §§ 18 og 19), og kan be om at vedtaket ikke blir gjennomført før klagen er avgjort (§ 42). Vi veileder dere gjerne.
+  appeal_rights: Dere har rett til å se dokumentene i saken (forvaltningsloven §[party_access]), og kan be om at vedtaket ikke blir gjennomført før klagen er avgjort (§[deferral]). Vi veileder dere gjerne.
   work_heading: Dette er godkjent
   next_heading: Hva skjer nå?
   meaning:
@@ -200,6 +202,7 @@ firm_decision:
   filename: "Vedtak om foretaket"
   next: "Hva nå?"
   questions: "Lurer dere på noe, ta kontakt med oss. Kontaktpunktene står nederst på alle sider i portalen."
+  appeal: Dere kan klage skriftlig til oss innen tre uker fra dere mottar dette brevet (forvaltningsloven §[appeal_period]). Skriv hva dere ønsker endret, og hvorfor. Endrer vi ikke vedtaket, sender vi klagen til klageinstansen. Dere har rett til å se dokumentene i saken (§[party_access]), og kan be om at vedtaket ikke blir gjennomført før klagen er avgjort (§[deferral]).
   title:
     approved: "Foretaket er godkjent"
     rejected: "Foretaket er ikke godkjent"
@@ -238,7 +241,7 @@ advance_notice:
   intro: "Vi vurderer å gi pålegg om utbedring på eiendommen. Saken gjelder:"
   due: "Frist for å uttale seg: {day}"
   how: Skriv til oss hvis dere har merknader. Blir feilen rettet nå, ber dere rørleggeren melde det til oss med saksnummer {number}.
-  nature: Dette er et varsel etter forvaltningsloven § 16, ikke et vedtak.
+  nature: Dette er et varsel etter forvaltningsloven §[advance_notice], ikke et vedtak.
 repair_order:
   filename: Pålegg
   title: "Vedtak: pålegg om utbedring"

@@ -23,6 +23,7 @@ record:
     unit: Enhet
     via: Lenke sendt til
     agent: Fullmektig
+    appeal_body: Klageinstans
   title:
     attach_firm: Et foretak er knyttet til saken
     message_by_post: Brev til søkeren
@@ -31,6 +32,7 @@ record:
     remind: Varsel om at saken kan bli avsluttet
     remind_of_documentation: Påminnelse om dokumentasjon
     remind_of_duty: Påminnelse om plikt
+    remind_of_work: Påminnelse om å melde arbeidet ferdig
     warn_of_lapse: Varsel om at tillatelsen faller bort
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
@@ -55,6 +57,7 @@ record:
     appeal: Klage på vedtak
     withdraw_appeal: Klagen er trukket
     notify_of_appeal: Varsel om klage
+    notify_of_transfer: Et foretak har overtatt saken
     notify_of_withdrawn_appeal: Varsel om at klagen er trukket
     announce_reversal: Forhåndsvarsel om omgjøring av vedtak
     drop_reversal: Varselet om omgjøring er trukket
@@ -65,6 +68,7 @@ record:
     restore_permit: Tillatelsen gjelder igjen
     cancel_appeal: Klagen var registrert ved en feil
     admit_appeal: Klagen tas til behandling
+    confirm_timely: Klagen kom i tide
     reject_appeal: Klagen er avvist
     send_on_appeal: Klagen er sendt til klageinstansen
     overturn_decision: Vedtaket er opphevet etter klage
@@ -99,15 +103,18 @@ record:
   registered_by: Registrert av
   received: Mottatt
   other_party: En annen part
-reversal:
-  announce_reversal: Dette er et forhåndsvarsel (forvaltningsloven § 16), ikke et vedtak. Vedtaket gjelder til dere får annen beskjed. Skriv til oss, og oppgi saksnummeret. Dere har rett til å se dokumentene i saken (§§ 18 og 19).
-  reverse_decision: Dere kan klage skriftlig til oss på omgjøringen innen tre uker fra dere mottar dette brevet (forvaltningsloven §§ 28 og 29). Endrer vi den ikke, sender vi klagen til klageinstansen. Dere har rett til å se dokumentene i saken (§§ 18 og 19), og kan be om at omgjøringen ikke blir gjennomført før klagen er avgjort (§ 42). Det nye vedtaket får sin egen klagefrist.
+# What the law says that these letters must contain.
+formal:
+  announce_reversal: Dette er et forhåndsvarsel (forvaltningsloven §[advance_notice]), ikke et vedtak. Vedtaket gjelder til dere får annen beskjed. Skriv til oss, og oppgi saksnummeret. Dere har rett til å se dokumentene i saken (§[party_access]).
+  reverse_decision: Dere kan klage skriftlig til oss på omgjøringen innen tre uker fra dere mottar dette brevet (forvaltningsloven §[right_of_appeal]). Endrer vi den ikke, sender vi klagen til klageinstansen. Dere har rett til å se dokumentene i saken (§[party_access]), og kan be om at omgjøringen ikke blir gjennomført før klagen er avgjort (§[deferral]). Det nye vedtaket får sin egen klagefrist.
+  reject_appeal: Endrer vi ikke avvisningen etter en klage, sender vi klagen til klageinstansen. Dere har rett til å se dokumentene i saken (forvaltningsloven §[party_access]).
+  overturn_decision: Blir vedtaket endret til gunst for dere, kan dere kreve dekket vesentlige og nødvendige sakskostnader. Kravet må komme til oss senest tre uker etter at dere har fått det nye vedtaket (forvaltningsloven §[costs]).
   ground:
-    no_detriment: Omgjøringen er ikke til skade for noen som vedtaket retter seg mot eller direkte tilgodeser (forvaltningsloven § 35 første ledd bokstav a).
-    not_notified: Vedtaket var ikke kommet fram til dere (forvaltningsloven § 35 første ledd bokstav b).
-    invalid: Vedtaket må anses ugyldig (forvaltningsloven § 35 første ledd bokstav c).
-    other_basis: Adgangen til å omgjøre følger av annen lov, av vedtaket selv eller av alminnelige forvaltningsrettslige regler (forvaltningsloven § 35 femte ledd).
+    no_detriment: Omgjøringen er ikke til skade for noen som vedtaket retter seg mot eller direkte tilgodeser (forvaltningsloven §[reversal_no_detriment]).
+    not_notified: Vedtaket var ikke kommet fram til dere (forvaltningsloven §[reversal_not_notified]).
+    invalid: Vedtaket må anses ugyldig (forvaltningsloven §[reversal_invalid]).
+    other_basis: Adgangen til å omgjøre følger av annen lov, av vedtaket selv eller av alminnelige forvaltningsrettslige regler (forvaltningsloven §[reversal_other_basis]).
   notice_omitted:
-    heard: Dere har alt uttalt dere om dette, eller hatt rimelig tid til det (forvaltningsloven § 16).
-    urgent: Vi har ikke ventet på en uttalelse, fordi omgjøringen ellers kunne kommet for sent (forvaltningsloven § 16 tredje ledd bokstav a).
-    no_address: Vi har ikke varslet på forhånd, fordi vi ikke hadde noen kjent adresse (forvaltningsloven § 16 tredje ledd bokstav b).
+    heard: Dere har alt uttalt dere om dette, eller hatt rimelig tid til det (forvaltningsloven §[advance_notice]).
+    urgent: Vi har ikke ventet på en uttalelse, fordi omgjøringen ellers kunne kommet for sent (forvaltningsloven §[no_notice_urgent]).
+    no_address: Vi har ikke varslet på forhånd, fordi vi ikke hadde noen kjent adresse (forvaltningsloven §[no_notice_address]).

@@ -63,7 +63,8 @@ deficiency:
 interim:
   filename: "Førebels svar"
   title: "Førebels svar"
-  why: "Vi fekk saka {received}. Ho er ikkje ferdig handsama innan ein månad, fordi vi har fleire saker til handsaming enn vi rekk (forvaltningslova § 11 a)."
+  why: Vi fekk saka {received}. Ho er enno ikkje ferdig handsama (forvaltningslova §[interim_answer]).
+  appeal: Vi fekk klaga {received}. Ho er enno ikkje ferdig handsama (forvaltningslova §[interim_answer]).
   expected: "De får svar seinast {day}."
   open: "Vi handsamar saka så snart vi kan, og gjev beskjed når ho er avgjord."
   nothing: "De treng ikkje gjere noko no. Treng vi meir frå dykk, tek vi kontakt."
@@ -87,13 +88,14 @@ decision:
   conditions_heading: Vilkår
   conditions_note: Vilkåra er ein del av vedtaket. Blir dei ikkje følgde, gjeld ikkje godkjenninga.
   appeal_heading: De kan klage på vedtaket
-  appeal_limit: Klagefristen er {weeks} veker frå den dagen de får dette brevet (forvaltningslova § 29).
+  appeal_limit: Klagefristen er {weeks} veker frå den dagen de får dette brevet (forvaltningslova §[appeal_period]).
   appeal_until: "Fristen rekna frå datoen på brevet: {deadline}."
   appeal_stands: "Klagefristen er den same som i det første brevet: {deadline}."
-  appeal_how: Klaga skal vere skriftleg og sendast til oss i Entreprenørportalen, i posten eller på e-post. Skriv kva vedtak de klagar på, kva de ønskjer endra, og kvifor (forvaltningslova § 32).
+  appeal_how: Klaga skal vere skriftleg og sendast til oss i Entreprenørportalen, i posten eller på e-post. Skriv kva vedtak de klagar på, kva de ønskjer endra, og kvifor (forvaltningslova §[appeal_form]).
+  appeal_sent: Det er nok at klaga er postlagd innan fristen (forvaltningslova §[timely_appeal]). Klagar de elektronisk, må de kontrollere at de får stadfesta at vi har fått klaga.
   appeal_who: Endrar ikkje vi vedtaket, sender vi klaga vidare til klageinstansen, som avgjer ho.
   appeal_to: "Endrar ikkje vi vedtaket, sender vi klaga vidare til klageinstansen, som avgjer ho. Klageinstans: {body}."
-  appeal_rights: De har rett til å sjå dokumenta i saka (forvaltningslova §§ 18 og 19), og kan be om at vedtaket ikkje blir gjennomført før klaga er avgjord (§ 42). Vi rettleier dykk gjerne.
+  appeal_rights: De har rett til å sjå dokumenta i saka (forvaltningslova §[party_access]), og kan be om at vedtaket ikkje blir gjennomført før klaga er avgjord (§[deferral]). Vi rettleier dykk gjerne.
   work_heading: Dette er godkjent
   next_heading: Kva skjer no?
   meaning:
@@ -200,6 +202,7 @@ firm_decision:
   filename: "Vedtak om føretaket"
   next: "Kva no?"
   questions: "Lurer de på noko, ta kontakt med oss. Kontaktpunkta står nedst på alle sider i portalen."
+  appeal: De kan klage skriftleg til oss innan tre veker frå de får dette brevet (forvaltningslova §[appeal_period]). Skriv kva de ønskjer endra, og kvifor. Endrar vi ikkje vedtaket, sender vi klaga til klageinstansen. De har rett til å sjå dokumenta i saka (§[party_access]), og kan be om at vedtaket ikkje blir gjennomført før klaga er avgjord (§[deferral]).
   title:
     approved: "Føretaket er godkjent"
     rejected: "Føretaket er ikkje godkjent"
@@ -238,7 +241,7 @@ advance_notice:
   intro: "Vi vurderer å gi pålegg om utbetring på eigedomen. Saka gjeld:"
   due: "Frist for å uttale seg: {day}"
   how: Skriv til oss om de har merknader. Blir feilen retta no, ber de røyrleggjaren melde det til oss med saksnummer {number}.
-  nature: Dette er eit varsel etter forvaltningslova § 16, ikkje eit vedtak.
+  nature: Dette er eit varsel etter forvaltningslova §[advance_notice], ikkje eit vedtak.
 repair_order:
   filename: Pålegg
   title: "Vedtak: pålegg om utbetring"

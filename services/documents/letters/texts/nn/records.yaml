@@ -23,6 +23,7 @@ record:
     unit: Eining
     via: Lenkje send til
     agent: Fullmektig
+    appeal_body: Klageinstans
   title:
     attach_firm: Eit føretak er knytt til saka
     message_by_post: Brev til søkjaren
@@ -31,6 +32,7 @@ record:
     remind: Varsel om at saka kan bli avslutta
     remind_of_documentation: Påminning om dokumentasjon
     remind_of_duty: Påminning om plikt
+    remind_of_work: Påminning om å melde arbeidet ferdig
     warn_of_lapse: Varsel om at løyvet fell bort
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
@@ -55,6 +57,7 @@ record:
     appeal: Klage på vedtak
     withdraw_appeal: Klaga er trekt
     notify_of_appeal: Varsel om klage
+    notify_of_transfer: Eit føretak har teke over saka
     notify_of_withdrawn_appeal: Varsel om at klaga er trekt
     announce_reversal: Førehandsvarsel om omgjering av vedtak
     drop_reversal: Varselet om omgjering er trekt
@@ -65,6 +68,7 @@ record:
     restore_permit: Løyvet gjeld igjen
     cancel_appeal: Klaga var registrert ved ein feil
     admit_appeal: Klaga blir teken til behandling
+    confirm_timely: Klaga kom i tide
     reject_appeal: Klaga er avvist
     send_on_appeal: Klaga er send til klageinstansen
     overturn_decision: Vedtaket er oppheva etter klage
@@ -99,15 +103,18 @@ record:
   registered_by: Registrert av
   received: Motteke
   other_party: Ein annan part
-reversal:
-  announce_reversal: Dette er eit førehandsvarsel (forvaltningslova § 16), ikkje eit vedtak. Vedtaket gjeld til de får annan beskjed. Skriv til oss, og oppgi saksnummeret. De har rett til å sjå dokumenta i saka (§§ 18 og 19).
-  reverse_decision: De kan klage skriftleg til oss på omgjeringa innan tre veker frå de får dette brevet (forvaltningslova §§ 28 og 29). Endrar vi ho ikkje, sender vi klaga til klageinstansen. De har rett til å sjå dokumenta i saka (§§ 18 og 19), og kan be om at omgjeringa ikkje blir gjennomført før klaga er avgjord (§ 42). Det nye vedtaket får sin eigen klagefrist.
+# What the law says that these letters must contain.
+formal:
+  announce_reversal: Dette er eit førehandsvarsel (forvaltningslova §[advance_notice]), ikkje eit vedtak. Vedtaket gjeld til de får annan beskjed. Skriv til oss, og oppgi saksnummeret. De har rett til å sjå dokumenta i saka (§[party_access]).
+  reverse_decision: De kan klage skriftleg til oss på omgjeringa innan tre veker frå de får dette brevet (forvaltningslova §[right_of_appeal]). Endrar vi ho ikkje, sender vi klaga til klageinstansen. De har rett til å sjå dokumenta i saka (§[party_access]), og kan be om at omgjeringa ikkje blir gjennomført før klaga er avgjord (§[deferral]). Det nye vedtaket får sin eigen klagefrist.
+  reject_appeal: Endrar vi ikkje avvisinga etter ei klage, sender vi klaga til klageinstansen. De har rett til å sjå dokumenta i saka (forvaltningslova §[party_access]).
+  overturn_decision: Blir vedtaket endra til gunst for dykk, kan de krevje dekt vesentlege og nødvendige sakskostnader. Kravet må kome til oss seinast tre veker etter at de har fått det nye vedtaket (forvaltningslova §[costs]).
   ground:
-    no_detriment: Omgjeringa er ikkje til skade for nokon som vedtaket rettar seg mot eller direkte tilgodeser (forvaltningslova § 35 første ledd bokstav a).
-    not_notified: Vedtaket var ikkje kome fram til dykk (forvaltningslova § 35 første ledd bokstav b).
-    invalid: Vedtaket må reknast som ugyldig (forvaltningslova § 35 første ledd bokstav c).
-    other_basis: Høvet til å gjere om følgjer av anna lov, av vedtaket sjølv eller av allmenne forvaltningsrettslege reglar (forvaltningslova § 35 femte ledd).
+    no_detriment: Omgjeringa er ikkje til skade for nokon som vedtaket rettar seg mot eller direkte tilgodeser (forvaltningslova §[reversal_no_detriment]).
+    not_notified: Vedtaket var ikkje kome fram til dykk (forvaltningslova §[reversal_not_notified]).
+    invalid: Vedtaket må reknast som ugyldig (forvaltningslova §[reversal_invalid]).
+    other_basis: Høvet til å gjere om følgjer av anna lov, av vedtaket sjølv eller av allmenne forvaltningsrettslege reglar (forvaltningslova §[reversal_other_basis]).
   notice_omitted:
-    heard: De har alt uttalt dykk om dette, eller hatt rimeleg tid til det (forvaltningslova § 16).
-    urgent: Vi har ikkje venta på ei fråsegn, fordi omgjeringa elles kunne kome for seint (forvaltningslova § 16 tredje ledd bokstav a).
-    no_address: Vi har ikkje varsla på førehand, fordi vi ikkje hadde nokon kjend adresse (forvaltningslova § 16 tredje ledd bokstav b).
+    heard: De har alt uttalt dykk om dette, eller hatt rimeleg tid til det (forvaltningslova §[advance_notice]).
+    urgent: Vi har ikkje venta på ei fråsegn, fordi omgjeringa elles kunne kome for seint (forvaltningslova §[no_notice_urgent]).
+    no_address: Vi har ikkje varsla på førehand, fordi vi ikkje hadde nokon kjend adresse (forvaltningslova §[no_notice_address]).

@@ -7,5 +7,7 @@ email:
 
     Reason: {reason}
 
+    {pending}
+
     You can still view the documents you submitted. If this is wrong, contact {utility}.
   action: See the case as it was

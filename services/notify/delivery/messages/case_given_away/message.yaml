@@ -1,4 +1,4 @@
 audience: firm
 urgency: ordinary
 channels: [email]
-values: [number, type, place, firm, reason, link]
+values: [number, type, place, firm, reason, pending, link]

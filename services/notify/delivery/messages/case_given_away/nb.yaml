@@ -7,5 +7,7 @@ email:
 
     Begrunnelse: {reason}
 
+    {pending}
+
     Dere kan fortsatt lese dokumentene dere selv har sendt inn. Er dette feil, ta kontakt med {utility}.
   action: Se saken slik den var

@@ -7,5 +7,7 @@ email:
 
     Grunngiving: {reason}
 
+    {pending}
+
     De kan framleis lese dokumenta de sjølve har sendt inn. Er dette feil, ta kontakt med {utility}.
   action: Sjå saka slik ho var

@@ -7,5 +7,7 @@ email:
 
     Reason: {reason}
 
+    {pending}
+
     Open the case and choose a contact person at your firm.
   action: Open the case

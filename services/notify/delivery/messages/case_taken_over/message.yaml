@@ -1,4 +1,4 @@
 audience: firm
 urgency: ordinary
 channels: [email]
-values: [number, type, place, former, reason, link]
+values: [number, type, place, former, reason, pending, link]

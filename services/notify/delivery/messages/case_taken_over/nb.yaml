@@ -7,5 +7,7 @@ email:
 
     Begrunnelse: {reason}
 
+    {pending}
+
     Åpne saken, og velg hvem som skal være kontaktperson hos dere.
   action: Åpne saken

@@ -7,5 +7,7 @@ email:
 
     Grunngiving: {reason}
 
+    {pending}
+
     Opne saka, og vel kven som skal vere kontaktperson hos dykk.
   action: Opne saka

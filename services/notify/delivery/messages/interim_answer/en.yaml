@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    Case {number} ({type}, {place}) has not been decided within a month because of the current caseload at {utility}.
+    Case {number} ({type}, {place}) has not been decided within a month.
 
     {expected}
 

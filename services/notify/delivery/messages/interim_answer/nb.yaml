@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    Sak {number} ({type}, {place}) er ikke ferdig behandlet innen en måned. Det skyldes at {utility} har flere saker til behandling.
+    Sak {number} ({type}, {place}) er ikke ferdig behandlet innen en måned.
 
     {expected}
 

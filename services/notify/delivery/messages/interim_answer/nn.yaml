@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    Sak {number} ({type}, {place}) er ikkje ferdig handsama innan ein månad. Det kjem av at {utility} har fleire saker til handsaming.
+    Sak {number} ({type}, {place}) er ikkje ferdig handsama innan ein månad.
 
     {expected}
 

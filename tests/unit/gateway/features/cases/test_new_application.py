@@ -37,6 +37,8 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         "noted": False,
         "completed": False,
         "repair_notice": None,
+        "orders": [],
+        "due_kind": None,
     }
     return TURN.render(
         language=language,
@@ -63,7 +65,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         },
         actions={},
         portal="contractor",
-        is_checked_again=False,
+        is_handled=False,
         is_set_aside=False,
         closed_unapproved=False,
         letters=[],

@@ -35,8 +35,9 @@ def appealed(state: str, **more: Any) -> dict[str, Any]:
             appealed("sent_on", prepared_at=NOW, settled_at=NOW) | {"status": "refused"},
             "next.operator.refused",
         ),
-        ({"status": "approved", "waiting_on": "firm"}, "work.mend_staff"),
-        ({"status": "approved"}, "work.look_again_staff"),
+        ({"status": "approved", "due_kind": "correction"}, "work.mend_staff"),
+        ({"status": "approved", "due_kind": "work"}, "work.chased_staff"),
+        ({"status": "approved", "due_kind": "redelivery"}, "work.look_again_staff"),
         (TO_PROPOSE, "workbench.add_document"),
         (TO_PROPOSE | {"proposal": DECISION}, "next.yours.propose_decision"),
         (

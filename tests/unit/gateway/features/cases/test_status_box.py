@@ -17,7 +17,8 @@ CLOSED_NOTICE = {"status": "closed", "case_class": "notice"}
 @pytest.mark.parametrize(
     ("case", "page", "heading"),
     [
-        ({"status": "approved", "waiting_on": "firm"}, {}, "work.mend"),
+        ({"status": "approved", "due_kind": "correction"}, {}, "work.mend"),
+        ({"status": "approved", "due_kind": "work"}, {}, "work.chased"),
         ({}, {"asked_by": "utility"}, "question.for_firm"),
         (
             {"status": "information_requested", "waiting_on": "firm"},

@@ -293,7 +293,7 @@ async def test_firm_and_staff_see_that_a_fix_awaits_inspection(
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
     bus.open_session("kari", KARI)
-    show_case(bus, status="approved", waiting_on="utility")
+    show_case(bus, status="approved", waiting_on="utility", due_kind="redelivery")
     page = (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     assert "Søkeren har levert noe på nytt" in page
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text

@@ -1,10 +1,12 @@
 expected:
   interim: "You will have an answer by {day}."
+  appeal: This concerns the appeal against the decision.
 appeal_late: The appeal was received after the deadline. A manager will decide whether it can still be considered.
 other_party: Another party
 appeal_step:
   cancelled: "it was registered on this case by mistake, and the decision remains in force."
   admitted: it will be considered even though it was late.
+  timely: it was in time, and will be considered.
   rejected: "it has been rejected."
   withdrawn: "it has been withdrawn."
   sent_on: "the decision is unchanged, and the appeal has been sent to the appeal body."
@@ -21,3 +23,7 @@ reopened:
   credited: "The fee has been credited."
   as_before: It has returned to the status it had before it was closed.
   report_undone: The report that the work was started or completed has been cancelled. Report it again when the time comes.
+handover:
+  orders: "Open orders go with the case: {numbers}. {payer} pays any new fees for them."
+  letter: The case has an unanswered deficiency letter.
+  water_off: The water is off now.

@@ -20,7 +20,7 @@ owner_news:
   held: The work on your property must wait
   may_be_reversed: We may reverse the decision about your property
   released: The work on your property need no longer wait
-  stands: The decision about your property will not be reversed
+  not_reversed: The decision about your property will not be reversed
   resumed: The repair order applies again
   repaired: The fault is repaired, and we will issue no order
 owner_next:

@@ -87,6 +87,8 @@ place:
 order:
   urgent: urgent, time to be agreed
   untimed: no time agreed
+  near: Confirm or move it now.
+  passed: The time has passed. Set a new time, or mark the work as done.
   moved_from: "Moved from {window}."
   turn_on: "The water is turned back on {window}."
   notify: You must notify those affected.
@@ -130,9 +132,12 @@ request:
   limit:
     letter: the reply deadline of the deficiency letter
     permit: the deadline for starting the work
+    work: the deadline for reporting the work as completed
   deadline:
     letter: "Reply by {day}."
     permit: "Work must start by {day}."
+    passed: The deadline was {day}.
+    work: Report the work as completed by {day}.
   settled:
     granted: was granted
     refused: was refused

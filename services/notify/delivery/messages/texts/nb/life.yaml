@@ -1,10 +1,12 @@
 expected:
   interim: "Dere får svar senest {day}."
+  appeal: Dette gjelder klagen på vedtaket.
 appeal_late: "Klagen kom etter at klagefristen var ute. En leder avgjør om den likevel blir behandlet."
 other_party: En annen part
 appeal_step:
   cancelled: "den ble registrert på denne saken ved en feil, og vedtaket står ved lag."
   admitted: "den blir behandlet selv om den kom for sent."
+  timely: den kom i tide, og blir behandlet.
   rejected: "den er avvist."
   withdrawn: "den er trukket."
   sent_on: "vedtaket er ikke endret, og klagen er sendt til klageinstansen."
@@ -21,3 +23,7 @@ reopened:
   credited: "Gebyret er kreditert."
   as_before: "Den er som før den ble avsluttet."
   report_undone: Meldingen om oppstart eller ferdig arbeid er annullert. Meld fra på nytt når det er aktuelt.
+handover:
+  orders: "Åpne bestillinger følger saken: {numbers}. {payer} betaler eventuelle nye gebyrer for dem."
+  letter: Saken har et ubesvart mangelbrev.
+  water_off: Vannet er stengt nå.

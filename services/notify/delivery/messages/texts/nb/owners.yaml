@@ -20,7 +20,7 @@ owner_news:
   held: Arbeidet på eiendommen din må vente
   may_be_reversed: Vi vurderer å omgjøre vedtaket om eiendommen din
   released: Arbeidet på eiendommen din trenger ikke vente lenger
-  stands: Vedtaket om eiendommen din blir ikke omgjort
+  not_reversed: Vedtaket om eiendommen din blir ikke omgjort
   resumed: Pålegget gjelder igjen
   repaired: Feilen er utbedret, og vi gir ikke pålegg
 owner_next:

@@ -87,6 +87,8 @@ place:
 order:
   urgent: haster, tid avtales
   untimed: tid ikke avtalt
+  near: Bekreft eller flytt den nå.
+  passed: Tiden er passert. Sett en ny tid, eller meld arbeidet utført.
   moved_from: "Flyttet fra {window}."
   turn_on: "Vannet settes på igjen {window}."
   notify: Dere må varsle de berørte.
@@ -130,9 +132,12 @@ request:
   limit:
     letter: svarfristen på mangelbrevet
     permit: fristen for å starte arbeidet
+    work: fristen for å melde arbeidet ferdig
   deadline:
     letter: "Svar senest {day}."
     permit: "Arbeidet må starte innen {day}."
+    passed: Fristen var {day}.
+    work: Meld arbeidet ferdig senest {day}.
   settled:
     granted: er innvilget
     refused: er avslått

@@ -1,10 +1,12 @@
 expected:
   interim: "De får svar seinast {day}."
+  appeal: Dette gjeld klaga på vedtaket.
 appeal_late: "Klaga kom etter at klagefristen var ute. Ein leiar avgjer om ho likevel blir handsama."
 other_party: Ein annan part
 appeal_step:
   cancelled: "ho vart registrert på denne saka ved ein feil, og vedtaket står ved lag."
   admitted: "ho blir handsama sjølv om ho kom for seint."
+  timely: ho kom i tide, og blir handsama.
   rejected: "ho er avvist."
   withdrawn: "ho er trekt."
   sent_on: "vedtaket er ikkje endra, og klaga er send til klageinstansen."
@@ -21,3 +23,7 @@ reopened:
   credited: "Gebyret er kreditert."
   as_before: "Ho er som før ho vart avslutta."
   report_undone: Meldinga om oppstart eller ferdig arbeid er annullert. Meld frå på nytt når det er aktuelt.
+handover:
+  orders: "Opne bestillingar følgjer saka: {numbers}. {payer} betaler eventuelle nye gebyr for dei."
+  letter: Saka har eit mangelbrev utan svar.
+  water_off: Vatnet er stengt no.

@@ -20,7 +20,7 @@ owner_news:
   held: Arbeidet på eigedomen din må vente
   may_be_reversed: Vi vurderer å gjere om vedtaket om eigedomen din
   released: Arbeidet på eigedomen din treng ikkje vente lenger
-  stands: Vedtaket om eigedomen din blir ikkje gjort om
+  not_reversed: Vedtaket om eigedomen din blir ikkje gjort om
   resumed: Pålegget gjeld igjen
   repaired: Feilen er utbetra, og vi gir ikkje pålegg
 owner_next:

@@ -87,6 +87,8 @@ place:
 order:
   urgent: hastar, tid blir avtalt
   untimed: tid ikkje avtalt
+  near: Stadfest eller flytt henne no.
+  passed: Tida er passert. Set ei ny tid, eller meld arbeidet utført.
   moved_from: "Flytta frå {window}."
   turn_on: "Vatnet blir sett på att {window}."
   notify: De må varsle dei det gjeld.
@@ -130,9 +132,12 @@ request:
   limit:
     letter: svarfristen på mangelbrevet
     permit: fristen for å starte arbeidet
+    work: fristen for å melde arbeidet ferdig
   deadline:
     letter: "Svar seinast {day}."
     permit: "Arbeidet må starte innan {day}."
+    passed: Fristen var {day}.
+    work: Meld arbeidet ferdig seinast {day}.
   settled:
     granted: er innvilga
     refused: er avslått

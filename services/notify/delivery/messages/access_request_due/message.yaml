@@ -1,0 +1,4 @@
+audience: caseworker
+urgency: ordinary
+channels: [email]
+values: [number, day, link]

@@ -1,0 +1,4 @@
+audience: caseworker
+urgency: ordinary
+channels: [email]
+values: [number, place, firm, order, kind, window, why, link]

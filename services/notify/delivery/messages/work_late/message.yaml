@@ -1,0 +1,4 @@
+audience: caseworker
+urgency: ordinary
+channels: [email]
+values: [number, type, place, firm, link]

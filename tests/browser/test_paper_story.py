@@ -84,6 +84,15 @@ def test_a_paper_application_is_refused_appealed_and_decided_anew(new_client, in
         page.press("[name=reason]", "Enter")
     expect(page.locator("main")).to_contain_text("Pia Eiersen")
 
+    def is_outdated():
+        caseworker.open(f"/brev-til-post?velg={case.split('/')[-1]}")
+        return page.get_by_role("button", name="Skriv på nytt").count()
+
+    until(is_outdated, what="the receipt with the wrong name")
+    with page.expect_navigation():
+        page.get_by_role("button", name="Skriv på nytt").click()
+    caseworker.open(case)
+
     caseworker.press("Ta saken")
     notice.request_two_items(caseworker)
     expect(page.locator("#status")).to_contain_text("Søkeren må svare")

@@ -251,6 +251,7 @@ def test_undoing_a_report_is_atomic(careful: FaultInjectingDriver, driver: Drive
 @breaks("answer_duty", "remind_of_duty")
 def test_obligation_actions_are_atomic(careful: FaultInjectingDriver, driver: Driver) -> None:
     case = driver.decided("PASL-FETT", "approved")
+    driver.request(ReportStart(case_id=case.case_id), FIRM)
     driver.later(days=340)
     careful.run_task("remind_of_duties")
     [duty] = driver.look(case).duties

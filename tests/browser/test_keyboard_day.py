@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
+from services.chassis import clock
 from tests.browser.conftest import NewWindow
 from tests.browser.keyboard import press_by_keyboard
 from tests.journeys.cases import sent_in
@@ -44,10 +47,14 @@ def propose_with_a_standard_condition(page: Page) -> str:
 
 def test_a_day_is_done_by_keyboard_alone(testbed: Description, new_client: NewWindow) -> None:
     streets = {code: f"{seeded.word(10)}veien" for code in ("VMAL", "MIDL")}
+    start, end = (str(clock.today() + timedelta(days=days)) for days in (30, 60))
+    dates = {"VMAL": {}, "MIDL": {"planned_start": start, "planned_end": end}}
     with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         notice, application = (
-            sent_in(firm, code, properties=[{**PROPERTY, "address": f"{street} 1"}])["case_id"]
+            sent_in(firm, code, properties=[{**PROPERTY, "address": f"{street} 1"}], **dates[code])[
+                "case_id"
+            ]
             for code, street in streets.items()
         )
         siri, geir = new_client("operator"), new_client("operator")

@@ -106,8 +106,14 @@ def _reminded(when: str) -> LetterReminded:
             ["Rettet vedtak", "Feil gårdsnummer", "erstatter det første", "17. september"],
         ),
         (
-            happened(InterimAnswerGiven, received_at=DAY, expected_by=DAY, given_at=DAY),
+            happened(
+                InterimAnswerGiven, received_at=DAY, expected_by=DAY, given_at=DAY.replace(day=1)
+            ),
             ["Foreløpig svar", "senest 17. september 2026"],
+        ),
+        (
+            happened(InterimAnswerGiven, received_at=DAY, expected_by=DAY, given_at=DAY),
+            ["så snart saken er behandlet"],
         ),
         (
             happened(InterimAnswerGiven, received_at=DAY, expected_by=None, given_at=DAY),

@@ -33,6 +33,19 @@ def post(window, case, title):
     expect(page.locator("#status")).not_to_contain_text("ikke sendt")
 
 
+def rewrite_receipt(caseworker, case):
+    page = caseworker.page
+
+    def is_outdated():
+        caseworker.open(f"/brev-til-post?velg={case.split('/')[-1]}")
+        return page.get_by_role("button", name="Skriv på nytt").count()
+
+    until(is_outdated, what="the receipt with the wrong name")
+    with page.expect_navigation():
+        page.get_by_role("button", name="Skriv på nytt").click()
+    caseworker.open(case)
+
+
 def receive(window, what, scan):
     window.reveal(f'a[href*="/fra-sokeren/"]:text-is("{what}")')
     window.page.get_by_role("link", name=what, exact=True).click()
@@ -83,15 +96,7 @@ def test_a_paper_application_is_refused_appealed_and_decided_anew(new_client, in
         page.fill("[name=reason]", "Skrivefeil")
         page.press("[name=reason]", "Enter")
     expect(page.locator("main")).to_contain_text("Pia Eiersen")
-
-    def is_outdated():
-        caseworker.open(f"/brev-til-post?velg={case.split('/')[-1]}")
-        return page.get_by_role("button", name="Skriv på nytt").count()
-
-    until(is_outdated, what="the receipt with the wrong name")
-    with page.expect_navigation():
-        page.get_by_role("button", name="Skriv på nytt").click()
-    caseworker.open(case)
+    rewrite_receipt(caseworker, case)
 
     caseworker.press("Ta saken")
     notice.request_two_items(caseworker)

@@ -140,6 +140,7 @@ class Office:
         self._raise(DocumentationOwed, for_whom={"nb": "Rørlegger"})
         case_id = self._raise(WorkStarted).case_id
         self._raise(documents.DocumentPublished, case_id=case_id)
+        self._raise(documents.AccessRequestDue, request_id=case_id)
         self._raise(documents.DocumentWithdrawn, case_id=case_id)
         self._raise(documents.DocumentRejected, case_id=case_id, uploader_id=self.worker.user_id)
         with self._work() as work:

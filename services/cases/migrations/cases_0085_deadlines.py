@@ -59,6 +59,7 @@ UPDATE "case" c SET order_task = task FROM (
 WHERE c.id = o.case_id AND c.stage IS DISTINCT FROM 'held' AND c.status IN ('approved',
     'approved_with_conditions', 'under_construction', 'completion_reported',
     'documentation_returned');
+UPDATE "case" SET interim_due_at = NULL WHERE status = 'appealed' AND interim_due_at IS NOT NULL;
 UPDATE work_order SET reminded_at = now() WHERE status = 'sent' AND ends_at < now();
 UPDATE duty SET remind_at = due_at + interval '1 month' * (terms ->> 'every_months')::int
     - interval '4 weeks' + interval '1 day'

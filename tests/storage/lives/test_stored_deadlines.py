@@ -56,3 +56,5 @@ def test_only_the_appeal_periods_of_posted_letters_change(life, monkeypatch):
         monkeypatch.setattr(migration, "op", op)
         migration.fill()
     assert stored() == expected
+    waiting = "SELECT id FROM \"case\" WHERE status = 'appealed' AND interim_due_at IS NOT NULL"
+    assert town.portal.sql("cases", waiting) == [], "0.5 left the date on a forwarded appeal case"

@@ -14,6 +14,10 @@ _TABLES = """
     FROM gpkg_geometry_columns g JOIN gpkg_contents c ON lower(c.table_name) = lower(g.table_name)
     LEFT JOIN gpkg_spatial_ref_sys s ON s.srs_id = g.srs_id
 """
+_UNLIST_DROPPED = """
+    DELETE FROM {} WHERE lower(table_name) NOT IN (SELECT lower(name) FROM sqlite_master)
+"""
+"""A table that is dropped with SQL stays listed."""
 
 
 def read(content: bytes, reading: LayerContent) -> None:
@@ -23,6 +27,8 @@ def read(content: bytes, reading: LayerContent) -> None:
             # QGIS leaves WAL mode on, which needs files beside this one.
             database.deserialize(b"".join((content[:18], b"\1\1", memoryview(content)[20:])))
             _check(database, len(content))
+            for listing in ("gpkg_geometry_columns", "gpkg_contents"):
+                database.execute(_UNLIST_DROPPED.format(listing))
             tables = [_table(database, each) for each in database.execute(_TABLES).fetchall()]
             # pyogrio refuses a column of mixed geometry types whose heights are mandatory.
             database.execute("UPDATE gpkg_geometry_columns SET z = 2, m = 2")

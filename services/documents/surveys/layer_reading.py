@@ -23,6 +23,7 @@ NETWORKS = {"water": "water", "foul": "sewage", "storm": "stormwater", "combined
 _SHAPEFILE_NAME_BYTES = 10
 _NO_VALUE = re.compile(r"|0|-[19]+|\*|nan")
 """What programs write in an empty field, such as -1 or -9999."""
+_DIMENSIONS = ("outer_dimension_fields", "dimension_fields", "inner_dimension_fields")
 _TWO_SIZES = re.compile(r"\d{3} ?[x×/] ?\d{3}", re.IGNORECASE)
 """A culvert or an egg-shaped sewer, which has no one diameter."""
 _ANY_PIPE = ("ledning", "va_ledning", "valedning", "hovedledning", "stikkledning", "rør", "linje")
@@ -133,7 +134,7 @@ def _along_route(curve: dict[str, str], route: dict[str, str]) -> dict[str, str]
 @lru_cache(maxsize=4096)
 def known_attribute(name: str) -> str:
     """Return the attribute that a name denotes, also when a Shapefile has cut it; else empty."""
-    keys = ("dimension_fields", "inner_dimension_fields", "material_fields")
+    keys = (*_DIMENSIONS, "material_fields")
     known = [*NAMES, *CODE_FIELDS, *(each for key in keys for each in spellings()[key])]
     letters = "".join(filter(str.isalpha, name.upper()))
     may_be_cut = _SHAPEFILE_NAME_BYTES in (len(name), len(name.encode(errors="replace")))
@@ -161,7 +162,7 @@ def _facts(attributes: tuple[tuple[str, str], ...], collection: str) -> dict[str
     name, codes = first(*NAMES), [given[each] for each in CODE_FIELDS if each in given]
     if kind_of(name, is_line=True) != OTHER:  # a name such as Vassbakken is no code
         codes.append(name)
-    written = first(*fields["dimension_fields"], *fields["inner_dimension_fields"])
+    written = first(*(name for key in _DIMENSIONS for name in fields[key]))
     texts = {
         "name": name or first(*CODE_FIELDS) or collection,
         "dimension": str(

@@ -55,12 +55,13 @@ konstruksjon:
           LESTØTMUR]
   endings: [konstruksjonsomriss, forankring, grøftestengsel]
 foringsvei:
-  lines: [AFVAR, LEBO, LEBRO, LEBUNT, LEELKABJOR, LEELKABLUF, LEELKABRØR, LEFIBEKAB, LEFJ, LEFJRETUR,
+  lines: [AFVAR, HU, LEBO, LEBRO, LEBUNT, LEELKABJOR, LEELKABLUF, LEELKABRØR, LEFIBEKAB, LEFJ, LEFJRETUR,
           LEFJTUR, LEGAS, LEGASP, LEGASS, LEGLYSKAB, LEGRØ, LEGRØXX500, LEKA, LEKAXX500, LEKU, LEKULD,
           LELYTKAB, LEOPIKANAL, LESIGNKAB, LESLISS, LETRA, LETRE, LETREMKAB, LETREUKAB, LETRYKLUFT,
           LETU, LETUADK, LEVANNBVARM, LEVAR, LEVARAF, LEVARGAMAF, LEVARGAMOV, LEVARGAMSP, LEVARGAMVL,
           LEVAROV, LEVARSP, LEVARVL, OVVAR, SPVAR, VLVAR, XF, XG, XGP, XGS, XK]
-  endings: [kabel, trekkerør, varerør]
+  endings: [kabel, kabelrør, kabelkanal, trekkerør, trekkrør, trekkerøyr, trekkrøyr, varerør, varerøyr, foringsrør,
+            beskyttelsesrør, fiberrør]
 ledning:
   lines: [AF, AFBO, AFD, AFK, AFLU, AFO, AFP, AFS, AFT, AFX, DR, I2, I2D, I2I, I2O, I2P, I2S, I3,
           LESTIKKB, OV, OVBO, OVF, OVI, OVK, OVKU, OVO, OVP, OVR, OVS, OVT, OVU, OVX, SP, SPBO, SPD,

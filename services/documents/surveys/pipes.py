@@ -70,8 +70,9 @@ def _has_part(word: str, part: str, names: Mapping[str, list[str]]) -> bool:
 def dimension_of(code: str, attributes: Mapping[str, Any]) -> Stated:
     """Return a pipe's outer diameter in millimetres: `32`, `Ø32`, `32 mm` and `32x3,0` are 32."""
     names, texts = spellings(), _texts(attributes)
-    if written := _first(texts, names["dimension_fields"]):
-        if texts.get(names["side_field"], "").upper() in names["inner_sides"]:
+    outer = _first(texts, names["outer_dimension_fields"])
+    if written := outer or _first(texts, names["dimension_fields"]):
+        if not outer and _first(texts, names["side_fields"]).upper() in names["inner_sides"]:
             return Stated(None, "inner_diameter")
         size = _size(_THOUSANDS.sub("", written), is_code=False)
         return Stated(size) if size else Stated(None, "not_recognised", written)
@@ -87,16 +88,20 @@ def material_of(code: str, attributes: Mapping[str, Any]) -> Stated:
     if written := _first(texts, names["material_fields"]):
         material = _material(written)
         return Stated(material) if material else Stated(None, "not_recognised", written)
-    material = _material(f"{code[:LONGEST_VALUE]} {_first(texts, names['dimension_fields'])}")
+    sized = _first(texts, [*names["outer_dimension_fields"], *names["dimension_fields"]])
+    material = _material(f"{code[:LONGEST_VALUE]} {sized}")
     return Stated(material) if material else Stated(None, "not_stated")
 
 
 def _texts(attributes: Mapping[str, Any]) -> dict[str, str]:
-    """Return the attributes that have a value. Programs write 0 for an empty number."""
+    """Return the attributes that have a value. Programs write 0 for an empty number.
+
+    Of `UTV_DIM_1` and `UTV_DIM_2`, the first counts.
+    """
     return {
         "".join(_WORD.findall(name.upper())): printable(str(value), LONGEST_VALUE).strip()
-        for name, value in attributes.items()
-        if value not in (None, "", 0, "0", "*")
+        for name, value in sorted(attributes.items(), reverse=True)
+        if value is not None and str(value).strip("0.,* ")
     }
 
 

@@ -1,4 +1,4 @@
-# How surveys and map layers write a pipe's service, dimension and material. Names are compared in upper case, without punctuation.
+# How surveys and map layers write a pipe's service, dimension and material. Names are compared in upper case, by their letters: `UTV_DIM_1` is UTVDIM.
 
 # codes: beginnings of pipe codes (`VL`, `SPP`). words: parts of object types (`Spillvannsledning`). A word's first match wins.
 # after: what may precede one of the words in a compound. Many words that end in `vann` are not drinking water.
@@ -17,12 +17,12 @@ services:
             NY, NYE, EKS, EKSISTERENDE, PLANLAGT, NEDLAGT, PRIVAT, PRIVATE, KOMMUNAL, KOMMUNALE, KOMMUNALT, OFFENTLIG, DRINKING, POTABLE, RAW, MAIN]
 
 # Attribute names, the most specific first.
-dimension_fields: [UTVENDIGDIAMETER, YTREDIAMETER, DIAMETERYTRE, DIMENSJON, RØRDIMENSJON, DIM, DIMENSION, DIAMETER,
-                   NOMINELLDIAMETER, DN]
-inner_dimension_fields: [INNVENDIGDIAMETER, INDREDIAMETER, DIAMETERINDRE]
-# An attribute that says whether the dimension is the inner or the outer diameter, and its values for inner.
-side_field: INNVENDIGUTVENDIG
-inner_sides: [ID, I, INNVENDIG]
+outer_dimension_fields: [UTVENDIGDIAMETER, YTREDIAMETER, DIAMETERYTRE, UTVDIM, UTVENDIGDIMENSJON]
+dimension_fields: [DIMENSJON, RØRDIMENSJON, DIM, DIMENSION, DIAMETER, NOMINELLDIAMETER, DN]
+inner_dimension_fields: [INNVENDIGDIAMETER, INDREDIAMETER, DIAMETERINDRE, INNVDIM, INNVENDIGDIMENSJON]
+# Attributes that say whether one of `dimension_fields` is the inner or the outer diameter, and its values for inner.
+side_fields: [INNVENDIGUTVENDIG, INNVUTVDIM, INNVUTV]
+inner_sides: [ID, I, INNV, INNVENDIG, INDRE]
 material_fields: [MATERIAL, MATERIALE, MATERIALTYPE, RØRMATERIALE, LEDNINGSMATERIALE, KONSTRUKSJONSMATERIALE, MATR, MAT]
 
 # In an object code (`SP 160PE`), a number without Ø, DN or mm is a dimension only if it is one of these.

@@ -103,6 +103,13 @@ _HEIGHT_DATUMS = {
     **dict.fromkeys(("4937", "4979"), "ellipsoidal"),
 }
 _WORD = re.compile(r"[A-Z]+|[0-9]+")
+_DATUMS = {
+    ED50_UTM: re.compile(r"\b(?:ED|1950|INTERNATIONAL|INT 19\d\d|HAYFORD|EUR [A-M])\b"),
+    WGS84_UTM: re.compile(r"\bWGS\b(?! (?:19)?72)"),
+    UTM: re.compile(r"\b(?:EUR 89|EUREF|ETR[SF]|GRS (?:19)?80)\b"),
+}
+"""Names of a datum or its ellipsoid, with a space between words. `EUR_M` is ArcInfo's ED50."""
+_SOME_DATUM = re.compile(r"(?<!VERT )\b(?:DATUM(?! NN)|SPHEROID|ELLIPSOID|NGO|NAD|BESSEL|WGS)\b")
 _LONGEST_REMARK = 1000
 _DEFINITION = re.compile(r"(?:PROJ|GEOG|GEOD|COMPD_|COMPOUND|BOUND)CR?S ?\[|\+proj=", re.IGNORECASE)
 """The start of well-known text, such as a `.prj` holds, or of a PROJ string."""
@@ -156,19 +163,13 @@ def from_free_text(text: str) -> int | None:
     if definition := _DEFINITION.search(text, 0, _LONGEST_REMARK):
         return of_definition(text[definition.start() :].rstrip("\0 \r\n"))
     words = _WORD.findall(text[:_LONGEST_REMARK].upper())
-    utm = (
-        ED50_UTM
-        if {"ED", "1950", "INTERNATIONAL"} & {*words}
-        else WGS84_UTM
-        if "WGS" in words
-        else UTM
-    )
+    utm = _utm_of(words)
     for at, word in enumerate(words):
         following = words[at + 1 : at + 5]
         if word in ("EPSG", "SRID"):  # a version of the registry may come before the code
             found = next(filter(None, map(of_epsg, following)), None)
         elif word in ("UTM", "NTM"):
-            found = _zone(utm if word == "UTM" else NTM, following[:2])
+            found = utm and _zone(utm if word == "UTM" else NTM, following[:2])
         elif word in ("EUR", "EUREF") and "NTM" not in words:
             found = _zone(UTM, following[1:3])
         else:
@@ -176,6 +177,17 @@ def from_free_text(text: str) -> int | None:
         if found:
             return found
     return None
+
+
+def _utm_of(words: list[str]) -> int | None:
+    """Return the base code of UTM in the datum that the words name; None if it is unknown.
+
+    Only a text that names no datum at all is taken to mean EUREF89, as `UTM 32` does in Norway.
+    """
+    named = {base for base, names in _DATUMS.items() if names.search(" ".join(words))}
+    if named:
+        return min(named) if named <= {UTM, WGS84_UTM} or len(named) == 1 else None
+    return None if _SOME_DATUM.search(" ".join(words)) else UTM
 
 
 def _zone(base: int, words: list[str]) -> int | None:

@@ -18,14 +18,14 @@ MAX_UNPACKED_BYTES = 300 * 1024 * 1024
 _SHAPEFILE = (".shp", ".shx", ".dbf", ".prj", ".cpg")
 """The parts of a Shapefile. The first three are mandatory."""
 _WHOLE_FILES = (".gpkg", ".geojson", ".sos", ".sosi")
-_COMPANIONS = (
-    *(".qix", ".sbn", ".sbx", ".fbn", ".fbx", ".ain", ".aih", ".atx", ".ixs", ".mxs", ".idm"),
-    *(".ind", ".qpj", ".qmd", ".qml", ".qgs", ".qgz", ".sld", ".lyr", ".lyrx", ".mxd", ".aprx"),
-    *(".shp.xml", ".aux.xml", ".cst", ".lock", ".gpkg-shm", ".ds_store", "thumbs.db", ".ini"),
-    *(".txt", ".md", ".pdf", ".doc", ".docx", ".odt", ".rtf", ".htm", ".html", ".log", "readme"),
-    *(".png", ".jpg", ".jpeg", ".tif", ".tiff", ".tfw", ".jgw", ".pgw", "license"),
+_OTHER_MAP_DATA = (
+    *(".zip", ".7z", ".rar", ".gz", ".tar", ".tab", ".mif", ".gml", ".kml", ".kmz", ".dxf", ".dwg"),
+    *(".dgn", ".gdbtable", ".mdb", ".sqlite", ".fgb", ".ndjson", ".geojsonl", ".kof", ".gmi"),
 )
-"""Indexes, styles, metadata, documents and pictures. Any other file may hold map data."""
+"""Archives and map formats that are not read, so that the layer would lack their objects.
+
+Any other file is ignored, such as an index, a style, metadata or a code list.
+"""
 _UNSAVED = (".gpkg-wal", ".gpkg-journal")
 """SQLite's files with changes that the GeoPackage beside them does not have yet."""
 _UTF8_NAME = 0x800
@@ -46,8 +46,7 @@ def data_sets(content: bytes) -> Iterator[tuple[str, dict[str, bytes]]]:
         whole = [path for path in members if path.suffix in _WHOLE_FILES]
         if bool(shapefiles) + len(whole) != 1:
             raise Unusable("zip_content")
-        known = (*_SHAPEFILE, *_WHOLE_FILES, *_UNSAVED, *_COMPANIONS)
-        if other := next((path for path in members if not path.name.endswith(known)), None):
+        if other := next((path for path in members if path.suffix in _OTHER_MAP_DATA), None):
             raise Unusable("zip_other", name=printable(other.name, LONGEST_TEXT))
         if any(each.file_size for path, each in members.items() if path.suffix in _UNSAVED):
             raise Unusable("still_open")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from math import sin
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -107,6 +108,24 @@ def test_spellings_of_a_material(written: str, material: str) -> None:
 )
 def test_values_in_an_object_code(code: str, expected: tuple[Any, ...]) -> None:
     assert (service_of(code), dimension_of(code, {}).value, material_of(code, {}).value) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "outcome", "surveyed"),
+    [
+        ("inner-32-outer-40", "difference", [40]),
+        ("inner-26-outer-32", "match", [32]),
+        ("with-duct", "match", [32]),
+    ],
+)
+def test_a_pipe_registers_outer_diameter_is_compared_and_a_duct_is_not(name, outcome, surveyed):
+    sample = Path(__file__).parents[3] / "support" / "samples" / f"survey-{name}.sos"
+    comparison = compared(sample.read_bytes())
+
+    assert [(x.outcome, x.surveyed) for x in findings(comparison, "dimension")] == [
+        (outcome, surveyed)
+    ]
+    assert outcomes(comparison)["material"] == "match"
 
 
 def test_an_inner_diameter_is_not_taken_for_the_outer() -> None:

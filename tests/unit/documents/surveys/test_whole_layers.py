@@ -53,6 +53,12 @@ def test_a_sample_is_read_whole_or_refused(name, outcome):
     assert sample(name)[0] == outcome
 
 
+@pytest.mark.parametrize("name", ["with-qlr.zip", "dropped-table.gpkg", "ed50-keyword-prj.zip"])
+def test_a_sample_with_leftovers_or_an_old_prj_has_its_pipes(name):
+    first, _ = sample(name)[1]
+    assert first["paths"][0][0] == pytest.approx([10.4, 63.4], abs=1e-4)
+
+
 @pytest.mark.parametrize(
     ("name", "start"),
     [
@@ -151,7 +157,15 @@ def test_only_the_map_data_counts_towards_the_size_of_a_zip(tmp_path):
     assert with_large("Eksport/a.cpg") == {"fault": "zip_too_large", "facts": {"most": 300}}
 
 
-@pytest.mark.parametrize("name", ["avlop.zip", "avlop.tab", "b.csv", "b.ndjson", "b.xml"])
+@pytest.mark.parametrize("name", ["a.qlr", "a.shp.iso.xml", "koder.csv", "a.ukjent", "LESMEG"])
+def test_an_unknown_companion_file_is_ignored(tmp_path, name):
+    write_pipes(tmp_path / "a.shp")
+    (tmp_path / name).write_bytes(b"no pipes")
+
+    assert read(zipped(tmp_path))[0] == {"objects": PIPES, "skipped": 0}
+
+
+@pytest.mark.parametrize("name", ["avlop.zip", "avlop.tab", "b.ndjson", "b.gml"])
 def test_map_data_that_is_not_read_refuses_a_zip(tmp_path, name):
     write_pipes(tmp_path / "a.shp")
     (tmp_path / name).write_bytes(b"more pipes")

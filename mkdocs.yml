@@ -92,6 +92,8 @@ nav:
       - The owner's confirmation: owners.md
       - Repair orders: repair-orders.md
       - The meter register: meters.md
+      - Meter jobs and billing: behaviour/meter-jobs.md
+      - Imports: imports.md
       - Map layers: map-layers.md
       - Publishing: behaviour/publishing.md
       - Privacy and accessibility: privacy.md

@@ -24,7 +24,8 @@ from psycopg2 import Error as DatabaseError
 from deploy.backup.snapshot import consistent_snapshot
 from deploy.export.tables import AUDIT, TABLES
 from deploy.postgres.server import Connection, Server, rows
-from services.cases.meters.rules import Fact, Place, derive
+from services.cases.meters.rules import Fact, derive
+from services.chassis.norway.same_place import Place
 from services.chassis.objects import NoSuchObject, ObjectStore, content_key, store_from
 
 Row = dict[str, Any]

@@ -25,6 +25,7 @@ from services.identity.practice import sweeps as practice_sweeps
     "accounts",
     "api_keys",
     "firms",
+    "import_layouts",
     "login",
     "practice",
     "secret_links",

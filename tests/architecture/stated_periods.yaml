@@ -63,7 +63,8 @@ docs/limits.md:
   reply by mail, within 30 days: services.notify.delivery.inbound.replies:ANSWERED_WITHIN
   messages a day on that case: services.cases.messages.writing:EMAIL_LIMIT_WINDOW
 docs/meters.md:
-  from the job's by 14 days: services.cases.meters.rules:BOOKED_WITHIN
+  at least 14 days after the job: services.cases.meters.rules:BOOKED_WITHIN
+docs/behaviour/meter-jobs.md:
   addresses in 24 hours: services.cases.meters.operations:LOOKUP_WINDOW
   at most 60 days apart: services.cases.meters.billing:SAME_JOB_WITHIN
 docs/owners.md:

@@ -68,6 +68,7 @@ from services.cases.contract.types.legacy_cases import (
 )
 from services.cases.contract.types.meters import (
     METER_COLUMNS,
+    MeterConflict,
     MeterFactKind,
     MeterOutcome,
     MeterWorkField,
@@ -232,7 +233,8 @@ RECORDED = frozenset(key_of(tag) for tag in audit_log_tags())
 CLOSED: dict[str, frozenset[str]] = {
     "meters.column.": frozenset(METER_COLUMNS.headers),
     "meters.billing.": frozenset(WORKBOOK_COLUMNS),
-    "meters.fact.": frozenset(get_args(MeterFactKind)),
+    "meters.fact.": frozenset(x for x in get_args(MeterFactKind) if "disputed" not in x),
+    "meters.disagreement.": frozenset(get_args(MeterConflict)),
     "meters.line.": frozenset({"swap", "fitting", "removal", "fee_stop", "reversal"}),
     "meters.work.": frozenset(get_args(MeterWorkField)),
     "meters.outcome.": frozenset(get_args(MeterOutcome)),

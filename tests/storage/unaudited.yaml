@@ -1,7 +1,7 @@
 # The commands that may change data without an audit entry, by reason. auditing.py checks all others.
 A draft or a preparation, whose result is audited:
   [create_case, save_form, renew_draft, restore_draft, attach_file, start_type_draft, save_type_draft, stage_legacy_cases, start_layer_import,
-   add_layer_objects, start_upload, start_firm_upload, start_photo, start_public_file]
+   add_layer_objects, start_upload, start_firm_upload, start_photo, start_public_file, set_chosen_columns]
 A step of a login, an enrolment or a subscription, whose outcome is audited:
   [begin_login, begin_totp, begin_passkey, begin_app_enrolment, ask_login_passkey, ask_step_up_passkey, ask_password_reset, prove_mobile, prove_email,
    begin_ansattporten_link, begin_ansattporten_login, begin_provider_login, complete_provider_login, open_practice, ask_for_news, subscribe_to_address]

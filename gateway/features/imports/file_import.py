@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import base64
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
 from pydantic import BaseModel
 
-from gateway.features.imports.table_layout import TableLayout, explained_facts, read_layout
+from gateway.features.imports.opened_table import open_table
+from gateway.features.imports.table_layout import TableLayout, explained_facts
 from gateway.platform.limits.body_allowance import MEBIBYTE
 from gateway.platform.problem import field_message
 from gateway.platform.refusals import BodyTooLarge
@@ -18,6 +20,7 @@ from services.chassis.i18n import Language
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages import Request as ServiceRequest
 from services.chassis.messages.tables import ColumnSpec, TableOptions
+from services.chassis.tables import NoTable
 from services.identity.contract.errors import UnreadableFile
 from services.identity.contract.operations.firm_import import ImportFirms
 from services.identity.contract.operations.user_import import ImportUsers
@@ -83,7 +86,11 @@ class FileImport(Generic[Report, Explained]):
             raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
         if len(content) > MEBIBYTE:
             raise BodyTooLarge(limit=MEBIBYTE)
-        layout = await read_layout(content, self.spec, options)
+        opened = None
+        with suppress(NoTable):  # the service reports it
+            opened = await open_table(caller, content, self.spec, options)
+            options = options.model_copy(update={"mapping": opened.chosen})
+        layout = opened.layout if opened else None
         encoded = base64.b64encode(content).decode()
         values = {"content": encoded, "dry_run": dry_run, "options": options}
         try:
@@ -93,6 +100,8 @@ class FileImport(Generic[Report, Explained]):
                 raise
             facts = explained_facts(refusal.facts, layout, self.labels, caller.language)
             raise UnreadableFile(**facts) from None
+        if opened and not dry_run:
+            await opened.remember(caller)
         for line in report["lines"]:
             line["problems"] = [_explain(each, caller.language) for each in line["problems"]]
         return self.explained.model_validate({**report, "layout": layout})

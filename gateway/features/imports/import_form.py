@@ -63,7 +63,8 @@ def options_of(form: PostedForm) -> TableOptions:
 
 def is_changed(form: PostedForm) -> bool:
     """Return whether any choice differs from what the page showed."""
-    return any(_differs(form, name) for name in (*SOURCE, *_column_fields(form)))
+    shown = (x.removeprefix("shown.") for x in form.names() if x.startswith("shown."))
+    return any(_differs(form, name) for name in {*shown, *_column_fields(form)})
 
 
 def _column_fields(form: PostedForm) -> list[str]:

@@ -14,7 +14,11 @@ from gateway.ui.page import page
 
 
 async def run_import(
-    request: Request, caller: Caller, template: str, run: Callable[..., Awaitable[Any]]
+    request: Request,
+    caller: Caller,
+    template: str,
+    run: Callable[..., Awaitable[Any]],
+    **values: Any,
 ) -> Response:
     """Import only after a dry run with the same choices; otherwise do a dry run."""
     form = await read_form(request)
@@ -31,6 +35,8 @@ async def run_import(
             "layout": layout,
             "kept": await carried(content) if layout else [],
         }
-        return await page(request, caller, template, report=None, **shown)
+        return await page(request, caller, template, report=None, **shown, **values)
     kept = await carried(content) if dry_run else []
-    return await page(request, caller, template, report=report, layout=report.layout, kept=kept)
+    return await page(
+        request, caller, template, report=report, layout=report.layout, kept=kept, **values
+    )

@@ -8,12 +8,8 @@ from itertools import islice
 
 from anyio import to_thread
 
-from gateway.features.imports.table_layout import (
-    EXAMPLE_ROWS,
-    TableLayout,
-    explained_facts,
-    layout_of,
-)
+from gateway.features.imports.opened_table import open_table
+from gateway.features.imports.table_layout import TableLayout, explained_facts
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller
 from services.cases.contract.legacy_errors import UnreadableLegacyFile
@@ -25,7 +21,7 @@ from services.cases.contract.operations.legacy_cases import (
 from services.cases.contract.types.legacy_cases import StagedRows
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.tables import TableOptions
-from services.chassis.tables import Columns, NoTable, Table, match_columns, read_rows
+from services.chassis.tables import Columns, NoTable, Table
 
 BATCH = 500
 LONGEST_CELL = 10_000
@@ -51,25 +47,27 @@ async def stage_file(
     *,
     replaces: str = "",
     dry_run: bool = False,
+    asks_first: bool = False,
 ) -> StagedFile:
     """Send the file's rows to the cases service for a later import. The call is idempotent.
 
     `replaces` is the ID of an earlier upload. Its remaining rows are then discarded; they would
-    otherwise stay if the case number column changed. Raises InvalidRequest or UnreadableLegacyFile.
+    otherwise stay if the case number column changed. With `asks_first`, open questions about the
+    columns make it a dry run. Raises InvalidRequest or UnreadableLegacyFile.
     """
     if not content:
         raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
     spec = await caller.call(GetLegacyColumns(), step="columns")
     layout = None
     try:
-        table = await to_thread.run_sync(read_rows, content, spec, options)
+        opened = await open_table(caller, content, spec, options)
+        table, columns, layout = opened.table, opened.columns, opened.layout
+        dry_run = dry_run or (asks_first and bool(layout.questions))
         first = await _next_batch(table)
-        examples = [cells for _, cells in first[:EXAMPLE_ROWS]]
-        layout = layout_of(table, examples, spec, options.mapping)
-        columns = match_columns(table.header, spec, options.mapping)
         columns.check()
         await to_thread.run_sync(columns.check_dates, table.read_again(), "received", "ended")
-        upload = hashlib.sha256(content + layout.model_dump_json().encode()).hexdigest()
+        read_as = layout.model_dump_json(exclude={"questions", "remembered", "may_be_cut"})
+        upload = hashlib.sha256(content + read_as.encode()).hexdigest()
         batches = _stage(caller, upload, columns, table, [] if dry_run else first)
         staged = [each async for each in batches]
     except (NoTable, RemoteRefusal) as problem:
@@ -77,6 +75,8 @@ async def stage_file(
             raise
         facts = explained_facts(problem.facts, layout, "legacy.column.", caller.language)
         raise UnreadableLegacyFile(**facts) from None
+    if not dry_run:
+        await opened.remember(caller)
     if replaces and replaces != upload and not dry_run:
         await caller.call(DiscardLegacyRows(upload=replaces), step="replaced")
     return StagedFile(

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from itertools import islice
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from anyio import to_thread
 from pydantic import BaseModel
 
 from gateway.platform.texts import texts
 from services.chassis.i18n import Language
-from services.chassis.messages.tables import ColumnSpec, TableEncoding, TableOptions
+from services.chassis.messages.tables import ColumnSpec, TableEncoding
 from services.chassis.norway import holds_national_id
-from services.chassis.tables import NoTable, Table, match_columns, read_rows
+from services.chassis.tables import Columns, Table
 
-EXAMPLE_ROWS = 20
+EXAMPLES = 3
 LONGEST_SHOWN = 40
 MAX_COLUMNS_SHOWN = 200
 
@@ -26,6 +24,24 @@ class TableColumn(BaseModel):
     number: int
     header: str
     example: str
+
+
+class CandidateColumn(BaseModel):
+    """A column that may hold a field, with its first distinct values."""
+
+    number: int
+    header: str
+    examples: list[str]
+
+
+class ColumnQuestion(BaseModel):
+    """A field for which several columns compete, or whose only candidate is doubtful.
+
+    Answer with the parameter `column`. Until then, the column in `mapping` is read, if any.
+    """
+
+    field: str
+    candidates: list[CandidateColumn]
 
 
 class TableLayout(BaseModel):
@@ -41,30 +57,44 @@ class TableLayout(BaseModel):
     fallbacks: dict[str, int]
     """The column that is read where a field's own column is empty."""
     required: list[str]
+    questions: list[ColumnQuestion] = []
+    remembered: list[str] = []
+    """The fields whose column was chosen when a file with these headers was last imported."""
+    may_be_cut: bool = False
+    """Whether only the last row lacks cells and a line break, as after an interrupted transfer."""
 
 
 def layout_of(
-    table: Table, first_rows: list[list[str]], spec: ColumnSpec, chosen: Mapping[str, int]
+    table: Table, sample: Sequence[Sequence[str]], spec: ColumnSpec, columns: Columns
 ) -> TableLayout:
     """Describe the table's columns and the field that each is read as."""
-    columns = match_columns(table.header, spec, chosen)
-    examples = [
-        next((row[at] for row in first_rows if at < len(row) and row[at]), "")
-        for at in range(min(len(table.header), MAX_COLUMNS_SHOWN))
-    ]
+
+    def described(number: int) -> CandidateColumn:
+        cells = dict.fromkeys(filter(None, (x[number - 1] for x in sample if number <= len(x))))
+        examples = list(map(_shown, list(cells)[:EXAMPLES]))
+        return CandidateColumn(
+            number=number, header=_shown(table.header[number - 1]), examples=examples
+        )
+
+    every = map(described, range(1, min(len(table.header), MAX_COLUMNS_SHOWN) + 1))
     return TableLayout(
         sheets=table.sheets,
         sheet=table.sheet,
         encoding=table.encoding,
         header_line=table.header_line,
         columns=[
-            TableColumn(number=at + 1, header=_shown(table.header[at]), example=_shown(example))
-            for at, example in enumerate(examples)
-            if example or table.header[at]
+            TableColumn(number=x.number, header=x.header, example="".join(x.examples[:1]))
+            for x in every
+            if x.examples or x.header
         ],
         mapping={field: columns.mapping.get(field, 0) for field in spec.headers},
         fallbacks=columns.fallbacks,
         required=spec.required,
+        questions=[
+            ColumnQuestion(field=field, candidates=list(map(described, numbers)))
+            for field, numbers in columns.doubts.items()
+        ],
+        may_be_cut=table.may_be_cut,
     )
 
 
@@ -72,22 +102,6 @@ def _shown(cell: str) -> str:
     if holds_national_id(cell):
         return "…"
     return cell if len(cell) <= LONGEST_SHOWN else f"{cell[:LONGEST_SHOWN]}…"
-
-
-async def read_layout(
-    content: bytes, spec: ColumnSpec, options: TableOptions
-) -> TableLayout | None:
-    """Return the layout of a file, or None if it cannot be read."""
-
-    def read() -> TableLayout:
-        table = read_rows(content, spec, options)
-        _header, *rows = islice(table, 1 + EXAMPLE_ROWS)
-        return layout_of(table, rows, spec, options.mapping)
-
-    try:
-        return await to_thread.run_sync(read)
-    except NoTable:
-        return None
 
 
 def explained_facts(

@@ -4,19 +4,15 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from itertools import islice
+from datetime import date
 from typing import Literal, NamedTuple
 
 from anyio import to_thread
 from pydantic import BaseModel
 
 from gateway.features.imports.file_import import ExplainedProblem
-from gateway.features.imports.table_layout import (
-    EXAMPLE_ROWS,
-    TableLayout,
-    explained_facts,
-    layout_of,
-)
+from gateway.features.imports.opened_table import OpenedTable, open_table
+from gateway.features.imports.table_layout import TableLayout, explained_facts
 from gateway.platform.problem import field_message
 from gateway.platform.session import Caller
 from services.cases.contract.operations.meters import MAX_CELL, MAX_ROWS, ImportMeters
@@ -30,7 +26,7 @@ from services.cases.contract.types.meters import (
 from services.chassis.i18n import Language
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.tables import DecimalMark, TableOptions
-from services.chassis.tables import NoTable, match_columns, read_rows
+from services.chassis.tables import NoTable
 from services.chassis.tables.numbers import decimal_mark, unambiguous
 from services.identity.contract.errors import UnreadableFile
 
@@ -59,52 +55,58 @@ class MeterReport(BaseModel):
 class MeterFile(NamedTuple):
     """A file's mapped cells by line, and what only the whole file shows."""
 
-    layout: TableLayout
     batches: list[Rows]
     decimal_mark: DecimalMark
 
 
 async def import_meter_file(
-    caller: Caller, content: bytes, options: TableOptions, *, dry_run: bool
+    caller: Caller,
+    content: bytes,
+    options: TableOptions,
+    *,
+    dry_run: bool,
+    as_of: date | None = None,
 ) -> MeterReport:
     """Import the file; a retry is safe. Raises InvalidRequest, UnreadableFile."""
     if not content:
         raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
-    file = await to_thread.run_sync(read_meter_file, content, options, caller.language)
+    opened = None
+    try:
+        opened = await open_table(caller, content, METER_COLUMNS, options)
+        file = await to_thread.run_sync(read_meter_file, opened)
+    except NoTable as problem:
+        layout = opened.layout if opened else None
+        facts = explained_facts(problem.facts, layout, "meters.column.", caller.language)
+        raise UnreadableFile(**facts) from None
     counts, refused, ignored = Counter[MeterOutcome](), list[RefusedMeter](), list[RefusedMeter]()
     for step, rows in enumerate(file.batches):
-        request = ImportMeters(rows=rows, dry_run=dry_run, decimal_mark=file.decimal_mark)
+        request = ImportMeters(
+            rows=rows, dry_run=dry_run, decimal_mark=file.decimal_mark, as_of=as_of
+        )
         batch = await caller.call(request, step=str(step))
         counts += Counter(batch.counts)
         refused += batch.refused[: MAX_LISTED - len(refused)]
         ignored += batch.ignored[: MAX_LISTED - len(ignored)]
+    if not dry_run:
+        await opened.remember(caller)
     lines = [
         *_explained(refused, "refused", caller.language),
         *_explained(ignored, "ignored", caller.language),
     ]
-    return MeterReport(dry_run=dry_run, counts=counts, lines=lines, layout=file.layout)
+    return MeterReport(dry_run=dry_run, counts=counts, lines=lines, layout=opened.layout)
 
 
-def read_meter_file(content: bytes, options: TableOptions, language: Language) -> MeterFile:
-    """Read the whole file, so that a broken one imports nothing. Raises UnreadableFile."""
-    layout = None
-    try:
-        table = read_rows(content, METER_COLUMNS, options)
-        first = list(islice(table.rows, EXAMPLE_ROWS))
-        layout = layout_of(table, [cells for _, cells in first], METER_COLUMNS, options.mapping)
-        columns = match_columns(table.header, METER_COLUMNS, options.mapping)
-        columns.check()
-        rows = [*first, *table.rows]
-        columns.check_dates(rows, "read_on", "removed_on")
-    except NoTable as problem:
-        raise UnreadableFile(
-            **explained_facts(problem.facts, layout, "meters.column.", language)
-        ) from None
+def read_meter_file(opened: OpenedTable) -> MeterFile:
+    """Read the whole file, so that a broken one imports nothing. Raises NoTable."""
+    table, columns = opened.table, opened.columns
+    columns.check()
+    rows = list(table.rows)
+    columns.check_dates(rows, "read_on", "removed_on")
     mapped = {line: columns.dated_values(cells, table.header, "read_on") for line, cells in rows}
     if (at := columns.mapping.get("reading")) and (unit := OTHER_UNIT.search(table.header[at - 1])):
         mapped = {line: cells | {"unit": unit[0]} for line, cells in mapped.items()}
     mark = decimal_mark(each["reading"] for each in mapped.values() if "reading" in each)
-    return MeterFile(layout, list(_in_batches(mapped)), mark)
+    return MeterFile(list(_in_batches(mapped)), mark)
 
 
 def _in_batches(rows: Rows) -> Iterator[Rows]:

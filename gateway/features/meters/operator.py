@@ -10,7 +10,7 @@ from fastapi import Request, Response
 
 from gateway.features.cases.operator.case import show_case
 from gateway.features.imports.import_page import run_import
-from gateway.features.meters.meter_file import import_meter_file
+from gateway.features.meters.meter_file import MeterReport, import_meter_file
 from gateway.features.meters.meter_work import send_meter_work
 from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit, validate
@@ -24,6 +24,7 @@ from services.cases.contract.operations.meters import (
     ExportMeterSwaps,
     GetMeter,
     GetMeterOverview,
+    ImportMeters,
     ListMeters,
     ListWaitingMeterJobs,
     WithdrawMeterFact,
@@ -64,12 +65,18 @@ async def export_swaps(request: Request, caller: Administrator) -> Response:
 
 @router.get("/malere/import")
 async def show_meter_import(request: Request, caller: Administrator) -> Response:
-    return await page(request, caller, IMPORT, report=None, layout=None, kept=[])
+    return await page(request, caller, IMPORT, report=None, layout=None, kept=[], as_of="")
 
 
 @router.post("/malere/import")
 async def import_meters(request: Request, caller: Administrator) -> Response:
-    return await run_import(request, caller, IMPORT, import_meter_file)
+    written = (await read_form(request)).text("as_of")
+
+    async def run(*file: Any, dry_run: bool) -> MeterReport:
+        as_of = validate(ImportMeters, {"rows": {}, "as_of": written or None}).as_of
+        return await import_meter_file(*file, dry_run=dry_run, as_of=as_of)
+
+    return await run_import(request, caller, IMPORT, run, as_of=written)
 
 
 @router.get("/malere/{number}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Request, Response
+from fastapi import Query, Request, Response
 
 from gateway.features.imports.table_files import TABLE_FILE, Options
 from gateway.features.meters.downloads import register_as_workbook, swaps_as_csv, swaps_as_workbook
@@ -29,6 +29,7 @@ from services.cases.contract.operations.meters import (
     WithdrawMeterFact,
 )
 from services.cases.contract.types.meters import MeterSwapView
+from services.chassis.norway import Day
 
 router = resource("operator: meters", *WRITES)
 Manager = Annotated[Caller, access_to(ImportMeters)]
@@ -48,9 +49,15 @@ router.forward("GET", "/operator/cases/{case_id}/meter-swaps", ListMeterSwaps)
     "/operator/meters/import", openapi_extra=TABLE_FILE, summary="Import meters from a file"
 )
 async def import_meters(
-    http: Request, caller: Manager, options: Options, dry_run: bool = True
+    http: Request,
+    caller: Manager,
+    options: Options,
+    dry_run: bool = True,
+    as_of: Annotated[
+        Day | None, Query(description="The day of billing's export; by default today")
+    ] = None,
 ) -> MeterReport:
-    return await import_meter_file(caller, await http.body(), options, dry_run=dry_run)
+    return await import_meter_file(caller, await http.body(), options, dry_run=dry_run, as_of=as_of)
 
 
 @router.get(

@@ -286,7 +286,6 @@ class LockedCase(VisibleCase):
         form = with_map_answers(self.work.session, self.row, self.type, form)
         before = self.row.form
         self.row.form, self.row.unfinished = form, unfinished or {}
-        self.row.answers_text = self.type.free_text(form)
         self.row.urgent = self.type.is_urgent(form)
         client = self.client or self.row.addressee
         self.row.client_text = f"{client.name} {client.orgnr}".strip() if client else ""
@@ -298,6 +297,7 @@ class LockedCase(VisibleCase):
             self.row.property_text = " ".join(
                 f"{place.address} {place.plot} {place.gnr}/{place.bnr} {place}" for place in places
             )
+        self.row.index_answers(self.type.free_text(form))
         if self.row.received_at and form != before:
             self._store_meaning()
             for plugin in PLUGINS:

@@ -16,7 +16,7 @@ from services.cases.contract.types.enums import Status
 from services.cases.contract.types.legacy_cases import LegacyColumn
 from services.cases.domain.legacy_rows import Vocabulary, normalise_word
 from services.cases.domain.lifecycle import statuses
-from services.chassis.messages.tables import ColumnSpec
+from services.chassis.messages.tables import ColumnContent, ColumnSpec
 from services.chassis.tables import match_columns
 
 
@@ -24,6 +24,7 @@ class LegacyWords(BaseModel, frozen=True, extra="forbid"):
     """Known legacy column headers by field, and legacy status names by portal status."""
 
     columns: dict[LegacyColumn, list[str]]
+    contents: dict[str, ColumnContent]
     statuses: dict[Status, list[str]]
     """Only the statuses in which a case can be imported; the others need a letter, proposal or
     delivery created in the portal.
@@ -40,7 +41,8 @@ def legacy_words() -> LegacyWords:
 def column_spec() -> ColumnSpec:
     """Return the fields of a legacy file with their known headers."""
     headers = {str(name): words for name, words in legacy_words().columns.items()}
-    return ColumnSpec(headers=headers, required=["number", "type", "status", "received", "orgnr"])
+    required = ["number", "type", "status", "received", "orgnr"]
+    return ColumnSpec(headers=headers, required=required, contents=legacy_words().contents)
 
 
 def columns_of(
@@ -53,7 +55,7 @@ def columns_of(
 
 
 def vocabulary(
-    types: Iterable[CaseType], explained: Mapping[tuple[str, str], str], kommunenr: str
+    types: Iterable[CaseType], explained: Mapping[tuple[str, str], str], served: Sequence[str]
 ) -> Vocabulary:
     """Build the lookup from legacy values to case types and statuses.
 
@@ -77,4 +79,4 @@ def vocabulary(
         for status in legacy_words().statuses:
             if column == "status" and status == means:
                 status_by_word[normalise_word(word)] = status
-    return Vocabulary(types=named, statuses=status_by_word, allowed=allowed, kommunenr=kommunenr)
+    return Vocabulary(named, status_by_word, allowed, served)

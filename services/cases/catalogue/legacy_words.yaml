@@ -20,6 +20,8 @@ columns:
   description: [beskrivelse, skildring, description, merknad, kommentar]
   designer: [prosjekterende, prosjekterande, konsulent, designer]
   builder: [utforende, utforande, entreprenor, builder]
+contents: {received: date, ended: date, orgnr: orgnr, kommunenr: kommunenr, gnr: plot, bnr: integer, fnr: integer, snr: integer, address: address,
+           designer: orgnr, builder: orgnr}
 statuses:
   received: [mottatt, motteke, ny, registrert, ikke påbegynt, received]
   in_progress: [under behandling, til behandling, under arbeid, åpen, open, pågår, in progress]

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import TypeVar
-
-from pydantic import ValidationError
 
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.legacy_cases import (
@@ -17,17 +14,16 @@ from services.cases.contract.types.legacy_cases import (
     LegacyProblem,
     LegacyRemark,
 )
-from services.cases.domain.legacy_properties import AmbiguousProperty, split_property
 from services.cases.domain.statuses import ENDED
 from services.chassis.norway import Property, holds_national_id, parse_orgnr
+from services.chassis.norway.cadastral_cells import WrongCadastralCell, read_cadastral
 from services.chassis.tables.dates import is_stand_in, read_date
 from services.chassis.text import clean_line
 
 Cells = Mapping[LegacyColumn, str]
 Meaning = TypeVar("Meaning", bound=str)
 FREE_TEXT_COLUMNS: tuple[LegacyColumn, ...] = ("title", "firm", "address", "client", "description")
-PARTS: tuple[LegacyColumn, ...] = ("gnr", "bnr", "fnr", "snr")
-_DIGITS = re.compile(r"\d+")
+CADASTRAL_COLUMNS: tuple[LegacyColumn, ...] = ("kommunenr", "gnr", "bnr", "fnr", "snr")
 
 
 @dataclass(frozen=True)
@@ -41,8 +37,8 @@ class Vocabulary:
     statuses: Mapping[str, Status]
     allowed: Mapping[str, Collection[Status]]
     """Statuses in which a case can be imported, by case type code."""
-    kommunenr: str
-    """Default municipality number for rows that have none; empty if the utility serves several."""
+    municipalities: Sequence[str]
+    """Those that the utility serves. If there is only one, a row need not name it."""
 
 
 @dataclass(frozen=True)
@@ -99,7 +95,7 @@ def read_row(
         row.fault("ended", "ended_before_received")
     orgnr = row.orgnr("orgnr", needed=goes_on)
     designer, builder = row.orgnr("designer"), row.orgnr("builder")
-    place = row.place(words.kommunenr)
+    place = row.place(words.municipalities)
     if kind is None or status is None or received_on is None or row.is_excluded:
         return None, row.problems
     case = LegacyCase(
@@ -183,35 +179,26 @@ class _Row:
             self.remark(column, "orgnr_missing")
         return ""
 
-    def place(self, usual_kommunenr: str) -> Property | None:
+    def place(self, served: Sequence[str]) -> Property | None:
         """Return the property, from one column or from several."""
-        if not any(map(self.text, PARTS)):
-            self.remark("gnr", "property_missing")
-            return None
-        municipality = self.text("kommunenr")
-        number = _DIGITS.search(municipality)
-        kommunenr = number[0].zfill(4) if number else usual_kommunenr
         try:
-            parts = {"kommunenr": kommunenr, **self._property_parts(kommunenr)}
-            return Property.model_validate({**parts, "address": self.cut("address", 200)})
-        except AmbiguousProperty:
-            self.fault("gnr", "property_ambiguous")
-        except ValidationError as wrong:
-            if wrong.errors()[0]["loc"] == ("kommunenr",):
-                self.fault("kommunenr", "kommunenr_invalid" if municipality else "missing")
+            number = read_cadastral({name: self.text(name) for name in CADASTRAL_COLUMNS}, served)
+        except WrongCadastralCell as wrong:
+            if wrong.field == "kommunenr":
+                is_unserved = wrong.why == "unserved"
+                self.fault(
+                    "kommunenr", "kommunenr_unserved" if is_unserved else "kommunenr_invalid"
+                )
             else:
-                self.fault("gnr", "property_invalid")
+                is_unclear = wrong.why == "differs"
+                self.fault("gnr", "property_ambiguous" if is_unclear else "property_invalid")
+            return None
+        kommunenr = number.kommunenr or (served[0] if len(served) == 1 else "")
+        if not number.gnr:
+            self.remark("gnr", "property_missing")
+        elif not kommunenr:
+            self.fault("kommunenr", "kommunenr_invalid" if self.text("kommunenr") else "missing")
+        else:
+            parts = vars(number) | {"kommunenr": kommunenr, "address": self.cut("address", 200)}
+            return Property.model_validate(parts)
         return None
-
-    def _property_parts(self, kommunenr: str) -> dict[str, str]:
-        """Combine the gnr cell with the other columns. Raises AmbiguousProperty if they differ."""
-        parts = split_property(self.text("gnr"), kommunenr)
-        for column in PARTS[1:]:
-            own, combined = (
-                each.lstrip("0-") for each in (self.text(column), parts.get(column, ""))
-            )
-            if own and combined and own != combined:
-                raise AmbiguousProperty
-            if own:
-                parts[column] = self.text(column)
-        return parts

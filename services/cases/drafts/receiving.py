@@ -23,6 +23,7 @@ def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
         zone = zones.route(work.session, row.utility, case.type.properties(row.form))
     else:  # no property field: inherit from the referenced case
         row.place, row.property_text = followed.row.place, followed.row.property_text
+        row.index_answers(case.type.free_text(row.form))
         zone = followed.row.zone or FALLBACK
     may_have_orders = row.zone == FALLBACK  # urgent ones, placed while it was a draft
     intake.route(case, zone)

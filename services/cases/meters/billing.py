@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from datetime import date, timedelta
 
-from sqlalchemy import select, type_coerce
-from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from services.cases.case import changes
@@ -14,11 +12,12 @@ from services.cases.contract.types.meters import MeterSwapView, meter_key
 from services.cases.domain.deadlines import local_day
 from services.cases.meters import register
 from services.cases.meters.model import MeterFact, MeterJob, MeterSwap
-from services.cases.meters.rules import Fact, Place, derive, street_of
+from services.cases.meters.rules import Fact, derive
 from services.cases.model import Case
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.norway.cadastre import MAX_ADDRESS
+from services.chassis.norway.same_place import Place
 
 SAME_JOB_WITHIN = timedelta(days=60)
 _JOBS = select(Case, MeterJob).join(MeterJob, MeterJob.case_id == Case.id).order_by(Case.number)
@@ -57,7 +56,6 @@ def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = Fals
         _append(work, row, line)
         facts = _facts_of(line, local_day(work.now))
         register.add(work.session, row.utility, facts, row.number or "")
-        register.mark_repeats(work.session, row.utility, facts, disputed=False)
         register.refresh(work.session, row.utility, [each.key for each in facts])
 
 
@@ -65,7 +63,8 @@ def _with_flat_of_old_meter(session: Session, utility: str, line: MeterSwapView)
     """Add the flat and section that the register has, unless the case names them."""
     place = Place.of(line.property)
     for facts in register.facts_of(session, utility, _meters(line)[:1]).values():
-        place = place.narrowed_to(derive(facts).place)
+        if place.may_be(registered := derive(facts).place):
+            place = place.completed_by(registered)
     narrowed = {"address": place.address[:MAX_ADDRESS], "snr": place.snr}
     return line.model_copy(update={"property": line.property.model_copy(update=narrowed)})
 
@@ -77,20 +76,7 @@ def _reverse(work: Work, row: Case) -> None:
     _append(work, row, line.model_copy(update={"swap_id": new_id(), "reverses": line.swap_id}))
     keys = _meters(line)
     register.withdraw(work.session, row.utility, keys, MeterFact.case_number == row.number)
-    facts = _facts_of(line, local_day(work.now))
-    register.mark_repeats(work.session, row.utility, facts, disputed=True)
-    register.refresh(work.session, row.utility, keys)
-
-
-def reversed_facts(work: Work) -> dict[str, list[Fact]]:
-    """Return what the utility's reversed lines said of each meter."""
-    is_reversal = type_coerce(MeterSwap.line, JSONB)["reverses"].astext.is_not(None)
-    lines = select(MeterSwap.line).where(MeterSwap.utility == work.actor.utility, is_reversal)
-    facts = defaultdict[str, list[Fact]](list)
-    for line in work.session.scalars(lines):
-        for fact in _facts_of(line, local_day(work.now)):
-            facts[fact.key].append(fact)
-    return facts
+    register.refresh(work.session, row.utility, keys, is_undone=True)
 
 
 def _release_repeats(work: Work, row: Case, undone: MeterSwapView | None) -> None:
@@ -99,7 +85,7 @@ def _release_repeats(work: Work, row: Case, undone: MeterSwapView | None) -> Non
     for other_row, job in work.session.execute(held).all():
         if job.line and (billed := _find_billed(work.session, other_row, job.line)):
             job.repeats = billed
-        elif job.line and job.is_waiting and undone and _content(job.line) == _content(undone):
+        elif job.line and job.is_waiting and undone and _is_identical(job.line, undone):
             _bill(work, other_row, job)
         else:
             job.line, job.repeats, job.is_waiting = None, "", True
@@ -124,8 +110,8 @@ def _repeats(line: MeterSwapView, other: MeterSwapView) -> bool:
         bool(own) and own == its for own, its in zip(_meters(line), _meters(other), strict=True)
     ]
     is_near = same[0] or abs(line.done_on - other.done_on) <= SAME_JOB_WITHIN
-    own, its = line.property, other.property
-    is_here = own.plot == its.plot or street_of(own.address).shares_house(street_of(its.address))
+    own, its = Place.of(line.property), Place.of(other.property)
+    is_here = line.property.plot == other.property.plot or own.street.shares_house(its.street)
     return all(same) or (any(same) and is_near and is_here)
 
 
@@ -133,16 +119,12 @@ def _meters(line: MeterSwapView) -> tuple[str, str]:
     return meter_key(line.old_number), meter_key(line.new_number)
 
 
-def _content(line: MeterSwapView) -> tuple[object, ...]:
-    place = line.property.key, street_of(line.property.address)
-    return (
-        *_meters(line),
-        line.old_reading,
-        line.new_reading or 0,
-        line.done_on,
-        line.stops_fees,
-        *place,
+def _is_identical(line: MeterSwapView, other: MeterSwapView) -> bool:
+    own, its = (
+        (*_meters(x), x.old_reading, x.new_reading or 0, x.done_on, x.stops_fees)
+        for x in (line, other)
     )
+    return own == its and Place.of(line.property).may_be(Place.of(other.property))
 
 
 def _append(work: Work, row: Case, line: MeterSwapView) -> None:

@@ -8,9 +8,9 @@ from datetime import date
 from itertools import combinations
 
 from services.cases.contract.types.meters import ImportedMeters, MeterOutcome, RefusedMeter
-from services.cases.meters import billing, register
+from services.cases.meters import register
 from services.cases.meters.rows import RowReader
-from services.cases.meters.rules import Fact, Meter, derive, repeats_reversed, why_ignored
+from services.cases.meters.rules import Fact, Meter, derive
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -35,11 +35,6 @@ class Import:
                 self._list("refused", line, cells.get("number", ""), problem.errors[0])
         register.lock(work.session, work.actor.utility)
         known = register.facts_of(work.session, work.actor.utility, by_key)
-        undone = billing.reversed_facts(work) if reader.kind == "imported" else {}
-        for key in undone.keys() & by_key.keys():
-            for line, fact in by_key[key].items():
-                if any(repeats_reversed(fact, each, known.get(key, [])) for each in undone[key]):
-                    by_key[key][line] = fact._replace(kind="disputed")
         for key, lines in by_key.items():
             if len(lines) == 1 or not self._refuses_conflict(lines):
                 self._add(known.get(key, []), lines)
@@ -71,44 +66,44 @@ class Import:
         return True
 
     def _add(self, known: list[Fact], lines: dict[int, Fact]) -> None:
-        """Record a meter's rows. One that is ignored now may count after a swap is undone."""
+        """Record a meter's rows. A repeated row is stored again only if that changes the meter."""
         *earlier, (line, last) = sorted(lines.items(), key=lambda x: _recency(x[1], lines.values()))
-        rows = list(dict.fromkeys([*(fact for _, fact in earlier), last]))
-        if earlier:
-            self.counts["earlier"] += len(earlier)
-        if not (known or earlier or last.removed_on or last.is_disputed):  # as most rows are
-            self.counts["new"] += 1
-            self.facts.append(last)
-            return
-        stored = {each[:-1] for each in known}  # whenever it was recorded
-        if last.kind == "imported" and any(each.is_correction for each in known):
-            rows = [each for each in rows if each[:-1] not in stored]  # staff have seen the others
-        elif known and not earlier and known[-1][:-1] == last[:-1]:
-            rows = []
-        after = derive([*known, *rows])
-        before = after if not rows else derive(known) if known else None
-        before = before and before._replace(is_imported=True)
-        if after != before:
+        stored = [each[:-1] for each in known if each.kind == "imported"]  # without their dates
+        rows = list(dict.fromkeys(x for _, x in earlier if x[:-1] not in stored and x != last))
+        is_repeat = not rows and stored[-1:] == [last[:-1]]
+        before = derive(known) if known else None
+        # Staff who corrected the meter have seen this row.
+        after = before if is_repeat and known[-1].kind == "corrected" else None
+        after = after or derive([*known, *rows, last])
+        if after != before or not is_repeat:
+            self.facts += [*rows, last]
+        if after != before and (before or after.removed_on):
             self.changed.append(after)
-        self.facts += [x for x in rows if x[:-1] not in stored or (x is last and after != before)]
-        if reason := why_ignored(last, after):
-            day = after.removed_on or after.read_on
-            facts = {
-                "day": f"{day:%d.%m.%Y}" if day else "",
-                "place": after.place.address or after.place.plot,
-            }
-            self._list(
-                "ignored",
-                line,
-                last.number,
-                FieldError(field=reason[0], code=reason[1], facts=facts),
-            )
+        self.counts.update("earlier" for _ in earlier)
+        if problem := _why_ignored(last, after):
+            self._list("ignored", line, last.number, problem)
         else:
-            self.counts["unchanged" if after == before else "changed" if before else "new"] += 1
+            is_same = before and after == before._replace(is_imported=True)
+            self.counts["unchanged" if is_same else "changed" if before else "new"] += 1
 
     def _list(self, outcome: MeterOutcome, line: int, name: str, problem: FieldError) -> None:
         self.counts[outcome] += 1
         self.listed[outcome].append(RefusedMeter(line=line, name=name, problems=[problem]))
+
+
+def _why_ignored(row: Fact, meter: Meter) -> FieldError | None:
+    """Return why the meter is not shown as its row says."""
+    if bool(row.removed_on) != bool(meter.removed_on):
+        field, code = "removed_on", "meter_was_removed" if meter.removed_on else "meter_used_later"
+    elif not meter.place.may_be(row.place):
+        field, code = "address", "meter_moved_later"
+    elif row.reading not in (None, meter.reading):
+        field, code = "reading", "meter_read_later" if row.reading else "meter_reading_zero"
+    else:
+        return None
+    day = f"{meter.removed_on:%d.%m.%Y}" if meter.removed_on else ""
+    facts = {"day": day, "place": meter.place.address or meter.place.plot}
+    return FieldError(field=field, code=code, facts=facts)
 
 
 def _recency(row: Fact, rows: Iterable[Fact]) -> tuple[date, int, float]:
@@ -116,6 +111,7 @@ def _recency(row: Fact, rows: Iterable[Fact]) -> tuple[date, int, float]:
 
     A removal ends its day, unless the meter is in use at another place that day: then it was moved.
     """
-    in_use = (x for x in rows if not x.removed_on and x.day == row.day)
+    day = row.removed_on or row.read_on
+    in_use = (x for x in rows if not x.removed_on and x.read_on == day)
     rank = row.removed_on and (1 if all(x.place.may_be(row.place) for x in in_use) else -1)
-    return row.day or date.max, rank or 0, row.reading or 0
+    return day or date.max, rank or 0, row.reading or 0

@@ -47,12 +47,12 @@ from services.cases.meters import billing, meter_work, register, store, views
 from services.cases.meters.importing import Import
 from services.cases.meters.model import MeterFact, MeterJob, MeterLookup, MeterSwap
 from services.cases.meters.rows import RowReader
-from services.cases.meters.rules import Place, street_of
 from services.cases.model import Case
 from services.cases.store import identity, zones
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.chassis.norway.same_place import Place
 from services.chassis.tables.numbers import decimal_mark
 
 MAX_LOOKUPS, LOOKUP_WINDOW = 100, timedelta(hours=24)
@@ -64,7 +64,9 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
     mark = request.decimal_mark
     if mark is None:
         mark = decimal_mark(row.get("reading", "") for row in request.rows.values())
-    batch = Import(work, _reader(work, mark), request.rows)
+    if request.as_of and request.as_of > local_day(work.now):
+        raise InvalidRequest(errors=[FieldError(field="as_of", code="meter_date_ahead")])
+    batch = Import(work, replace(_reader(work, mark), as_of=request.as_of), request.rows)
     if batch.facts and not request.dry_run:
         batch.store()
         work.record(
@@ -77,13 +79,15 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
 
 def correct_meter(request: CorrectMeter, work: Work) -> MeterHistory:
     reader = replace(_reader(work, "," if "," in request.reading else ""), kind="corrected")
-    batch = Import(work, reader, {1: request.model_dump()})
-    for row in (*batch.outcome.refused, *batch.outcome.ignored):
-        whole = {"field": "gnr"} if row.problems[0].field not in type(request).model_fields else {}
-        advice = [FieldError(field="number", code="meter_correction_outweighed")]
-        errors = [row.problems[0].model_copy(update=whole)]
-        raise InvalidRequest(errors=errors if batch.outcome.refused else errors + advice)
-    batch.store()
+    try:
+        fact = reader.read(request.model_dump())
+    except InvalidRequest as refusal:
+        [error] = refusal.errors  # the request has the whole cadastral number in `gnr`
+        field = error.field if error.field in type(request).model_fields else "gnr"
+        raise InvalidRequest(errors=[error.model_copy(update={"field": field})]) from None
+    register.lock(work.session, work.actor.utility)
+    register.add(work.session, work.actor.utility, [fact])
+    register.refresh(work.session, work.actor.utility, [fact.key])
     work.record(
         "meter_corrected", chain=f"utility:{work.actor.utility}", facts={"meter": request.number}
     )
@@ -131,7 +135,7 @@ def get_meter(request: GetMeter, work: Work) -> MeterHistory:
 def look_up_meter(request: LookUpMeter, work: Work) -> MeterAtAddress:
     identity.ensure_used(work, "meters")
     actor, at = work.actor, Place.of(request.property)
-    address = street_of(at.address)  # a building counts once, whatever the flat
+    address = at.street  # a building counts once, whatever the flat
     place = " ".join(
         (request.property.plot, str(at.fnr), address.street_key, *sorted(address.houses))
     )
@@ -149,7 +153,7 @@ def look_up_meter(request: LookUpMeter, work: Work) -> MeterAtAddress:
         "meter_looked_up", chain=f"firm:{actor.firm_id}", facts={"place": request.property.line}
     )
     there = register.at_place(register.list_near(work.session, actor.utility, [at]), at)
-    choices = [MeterChoice(number=x.number, flat=street_of(x.place.address).flat) for x in there]
+    choices = [MeterChoice(number=x.number, flat=x.place.street.flat) for x in there]
     if len(choices) == 1 and (address.flat or choices[0].flat in ("", "H0101")):
         return MeterAtAddress(number=choices[0].number)
     return MeterAtAddress(number=None, choices=sorted(choices, key=lambda x: x.flat)[:MAX_CHOICES])

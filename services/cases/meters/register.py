@@ -24,24 +24,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session
 
-from services.cases.contract.types.meters import MeterFactKind
 from services.cases.meters.model import MeterFact, MeterFlag
-from services.cases.meters.rules import Fact, Meter, Place, derive, has_state_of, street_of
+from services.cases.meters.rules import Fact, Meter, derive
+from services.chassis.norway.same_place import Place
 
-_STORED = (
-    "key",
-    "number",
-    "kind",
-    *Place._fields,
-    "reading",
-    "read_on",
-    "removed_on",
-    "recorded_on",
-)
-_DISPUTED: dict[MeterFactKind, MeterFactKind] = {
-    "imported": "disputed",
-    "corrected": "disputed_correction",
-}
+_STORED = (*Fact._fields[:3], *Place._fields, *Fact._fields[4:])
 _COLUMNS = [MeterFact.__table__.c[name] for name in _STORED]
 _ADD = text("""
 INSERT INTO meter_fact (utility, case_number, key, number, kind, kommunenr, plot, fnr, snr, address,
@@ -74,7 +61,7 @@ def list_near(
 
     `without_case` is the number of a case whose facts are left out.
     """
-    streets = {street_of(each.address).street_key for each in places}
+    streets = {each.street.street_key for each in places}
     near = select(MeterFact.key).where(
         MeterFact.utility == utility,
         or_(
@@ -92,7 +79,7 @@ def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
     ever_there = [each for each in meters if each.place.may_be(place)]
     is_complete = any(each.is_imported for each in ever_there)
     there = [each for each in ever_there if is_complete and not each.removed_on]
-    own = [x for x in there if street_of(x.place.address).flat and street_of(place.address).flat]
+    own = [x for x in there if x.place.street.flat and place.street.flat]
     return own or there
 
 
@@ -106,7 +93,7 @@ def list_meters(
 
 
 def add(session: Session, utility: str, facts: Sequence[Fact], case_number: str = "") -> None:
-    rows = [(*each, street_of(each.place.address).street_key) for each in facts]
+    rows = [(*each, each.place.street.street_key) for each in facts]
     values = {
         "utility": utility,
         "case_number": case_number,
@@ -121,40 +108,22 @@ def withdraw(session: Session, utility: str, keys: Collection[str], *which: Any)
     return len(session.scalars(delete(MeterFact).where(*own, *which).returning(MeterFact.id)).all())
 
 
-def mark_repeats(session: Session, utility: str, job: Sequence[Fact], *, disputed: bool) -> None:
-    """Mark or unmark the rows and corrections that say what a job's facts do. Then call `refresh`.
+def refresh(
+    session: Session, utility: str, keys: Collection[str], *, is_undone: bool = False
+) -> None:
+    """Bring the flags of these meters up to date with their facts.
 
-    They may have come from the job's own billing line, or be true anyway; only staff can tell.
+    A meter that only a removal names is `unknown` if billing has others at its place, or if a job
+    that named it `is_undone` just now.
     """
-    kinds = _DISPUTED if disputed else {after: before for before, after in _DISPUTED.items()}
-    for fact in job:
-        rows = (
-            select(MeterFact)
-            .filter_by(utility=utility, key=fact.key)
-            .where(MeterFact.kind.in_(kinds))
-        )
-        for row in session.scalars(rows).all():
-            if _repeats(row, fact) and (disputed or not _has_other_reading(row, fact)):
-                row.kind = kinds[row.kind]
-    session.flush()
-
-
-def _repeats(row: MeterFact, fact: Fact) -> bool:
-    """Return whether a row has a job's place, and its removal, its use or its reading."""
-    is_here = fact.place.may_be(Place._make(getattr(row, name) for name in Place._fields))
-    has_reading = row.read_on == fact.read_on and not _has_other_reading(row, fact)
-    return is_here and (has_state_of(fact, row.read_on, row.removed_on) or has_reading)
-
-
-def _has_other_reading(row: MeterFact, fact: Fact) -> bool:
-    """Return whether a row contradicts a job's reading. Fitters omit the litres."""
-    is_later = not fact.removed_on and row.read_on and fact.read_on and row.read_on > fact.read_on
-    return not is_later and row.reading is not None and int(row.reading) != int(fact.reading or 0)
-
-
-def refresh(session: Session, utility: str, keys: Collection[str]) -> None:
-    """Bring the flags of these meters up to date with their facts."""
-    meters = [derive(facts) for facts in facts_of(session, utility, keys).values()]
+    meters = []
+    for facts in facts_of(session, utility, keys).values():
+        meter = derive(facts)
+        if not meter.conflict and all(each.kind == "removed" for each in facts):
+            near = list_near(session, utility, [meter.place])
+            if is_undone or any(x.is_imported and x.place.may_be(meter.place) for x in near):
+                meter = meter._replace(conflict="unknown")
+        meters.append(meter)
     set_flags(session, utility, meters, also_clear=keys)
 
 
@@ -163,20 +132,20 @@ def set_flags(
 ) -> None:
     if keys := {*also_clear, *(each.key for each in meters)}:
         session.execute(
-            delete(MeterFlag).where(MeterFlag.utility == utility, _is_among(MeterFlag.key, keys))
+            delete(MeterFlag).filter_by(utility=utility).where(_is_among(MeterFlag.key, keys))
         )
     flags = [
-        {
-            "utility": utility,
-            "key": x.key,
-            "is_removed": bool(x.removed_on),
-            "has_conflict": x.has_conflict,
-        }
+        {"key": x.key, "is_removed": bool(x.removed_on), "has_conflict": bool(x.conflict)}
         for x in meters
-        if x.removed_on or x.has_conflict
+        if x.removed_on or x.conflict
     ]
     if flags:
-        session.execute(insert(MeterFlag), flags)
+        session.execute(insert(MeterFlag).values(utility=utility), flags)
+
+
+def in_conflict(utility: str) -> Select[str]:
+    """Select the keys of the meters that are listed for staff."""
+    return select(MeterFlag.key).filter_by(utility=utility, has_conflict=True)
 
 
 def _facts(session: Session, utility: str, which: ColumnElement[bool]) -> dict[str, list[Fact]]:

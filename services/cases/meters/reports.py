@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from sqlalchemy import Select, func, literal_column, select, text
+from sqlalchemy import Select, exists, func, literal_column, select, text
 from sqlalchemy.orm import Session
 
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_meter
 from services.cases.contract.types.enums import Status
 from services.cases.domain.statuses import ENDED
+from services.cases.meters.model import MeterJob
 from services.cases.model import Case
 from services.cases.model.case_indexes import answer_to, field_of
 
@@ -17,6 +18,12 @@ VOID: frozenset[Status] = ENDED - {"closed"}
 """Statuses in which a case's report no longer counts, so that it can be sent again."""
 NOT_GRANTED = ("refused", "dismissed")
 """Outcomes that also void a report when the case has since been closed or appealed."""
+WORK_NOT_DONE = exists().where(
+    MeterJob.case_id == Case.id,
+    MeterJob.line.is_(None),
+    MeterJob.done_on.is_(None) | ~MeterJob.is_waiting,
+)
+"""Holds for a case that was closed without a day of the work, or marked as not for billing."""
 MAX_REPORTS = 10
 """How many of a meter's latest reports are read per field."""
 
@@ -61,6 +68,7 @@ def select_reports(case: Case, role: str, number: str) -> Select[Case]:
             Case.status.not_in(VOID),
             Case.stage.is_distinct_from("not_accepted"),
             func.coalesce(literal_column("decision ->> 'outcome'"), "").not_in(NOT_GRANTED),
+            ~WORK_NOT_DONE,
         )
         .order_by(Case.submitted_at.desc())
     )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from sqlalchemy import false, or_, select
 from sqlalchemy.orm import Session
 
@@ -16,10 +18,11 @@ from services.cases.contract.types.meters import (
     meter_key,
 )
 from services.cases.meters import register
-from services.cases.meters.model import MeterFact, MeterFlag
-from services.cases.meters.rules import Meter, Place, derive, street_of
+from services.cases.meters.model import MeterFact
+from services.cases.meters.rules import Meter, derive
 from services.cases.model import Case
-from services.chassis.norway.places import CadastralNumber, StreetAddress, parse
+from services.chassis.norway.places import CadastralNumber, StreetAddress, parse, parse_street
+from services.chassis.norway.same_place import Place
 
 
 def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
@@ -31,20 +34,20 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
         by_plot = MeterFact.plot == f"{typed.gnr}/{typed.bnr}"
         keys = keys.where(or_(by_plot, MeterFact.number == wanted.q.strip()))
     elif wanted.q.strip():
-        typed = typed or street_of(wanted.q)
+        typed = typed or parse_street(wanted.q)
         by_flat = MeterFact.address.icontains(typed.flat) if typed.flat else false()
         by_place = MeterFact.street.contains(typed.street_key) if typed.street else by_flat
         by_number = MeterFact.key.startswith(part) | MeterFact.key.contains(padded)
         keys = keys.where(or_(by_place, by_number if part else false()))
     if wanted.conflicts:
-        flagged = select(MeterFlag.key).filter_by(utility=utility, has_conflict=True)
-        keys = keys.where(MeterFact.key.in_(flagged))
+        keys = keys.where(MeterFact.key.in_(register.in_conflict(utility)))
     is_house = isinstance(typed, StreetAddress) and bool(typed.houses)
     limit = MAX_PAGE if is_house else wanted.limit
     found = register.list_meters(
         session, utility, keys.distinct().order_by(MeterFact.key).limit(limit)
     )
-    items = [_view(x) for x in found if (part and part in x.key) or _is_match(typed, x.place)]
+    hits = (x for x in found if (part and part in x.key) or _is_match(typed, x.place))
+    items = _views(session, utility, hits)
     return MeterPage(items=items, next=found[-1].key if len(found) == limit else None)
 
 
@@ -55,7 +58,7 @@ def _is_match(typed: CadastralNumber | StreetAddress | None, place: Place) -> bo
         return place.plot == f"{typed.gnr}/{typed.bnr}" and is_part
     if typed is None:
         return True
-    address = street_of(place.address)
+    address = place.street
     numbers = {house.rstrip("abcdefghijklmnopqrstuvwxyz") for house in address.houses}
     is_house = not typed.houses or bool(typed.houses & (address.houses | numbers))
     return typed.street_key in address.street_key and is_house and not typed.is_other_flat(address)
@@ -70,7 +73,7 @@ def on_property(session: Session, utility: str, wanted: ListPropertyMeters) -> M
         if not each.removed_on
         if any(map(each.place.may_be, houses)) or each.place._replace(fnr=0).may_be(plot)
     )
-    return MeterPage(items=list(map(_view, there)))
+    return MeterPage(items=_views(session, utility, there))
 
 
 def history(session: Session, utility: str, number: str) -> MeterHistory:
@@ -94,9 +97,18 @@ def history(session: Session, utility: str, number: str) -> MeterHistory:
         )
         for row in session.execute(rows).mappings()
     ]
-    return MeterHistory(meter=_view(derive(facts)), facts=listed)
+    return MeterHistory(meter=_views(session, utility, [derive(facts)])[0], facts=listed)
 
 
-def _view(meter: Meter) -> MeterView:
-    fields = {name: getattr(meter, name) for name in MeterView.model_fields}
-    return MeterView.model_validate(fields | {"place": meter.place._asdict()})
+def _views(session: Session, utility: str, meters: Iterable[Meter]) -> list[MeterView]:
+    """Only the flag has the conflict `unknown`, which depends on the other meters at the place."""
+    listed = set(session.scalars(register.in_conflict(utility)))
+    return [
+        MeterView(
+            **{x: getattr(each, x) for x in ("key", "number", "reading", "read_on", "removed_on")},
+            place=MeterPlace(**each.place._asdict()),
+            has_conflict=each.key in listed,
+            conflict=(each.conflict or "unknown") if each.key in listed else None,
+        )
+        for each in meters
+    ]

@@ -19,9 +19,10 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.meters import register, reports, store
 from services.cases.meters.rows import number_fault
-from services.cases.meters.rules import BOOKED_WITHIN, Meter, Place, highest_plausible
+from services.cases.meters.rules import BOOKED_WITHIN, Meter, highest_plausible
 from services.cases.meters.swaps import DAY_OF_WORK, DOUBTED, asked_fields, reading_of
 from services.cases.store import cases, identity
+from services.chassis.norway.same_place import Place
 
 MOST_ON_DIAL = 99_999
 """A meter up to DN 25 has five digits for cubic metres; the red ones after them are litres."""

@@ -63,6 +63,7 @@ from services.cases.model.case_outcome import CaseOutcome
 from services.cases.model.read_models import current_firm, current_name
 from services.chassis.db.planned import PLANNED
 from services.chassis.messages import Actor
+from services.chassis.norway.streets import street_keys_in
 
 
 class Case(CaseOutcome, Base):
@@ -132,7 +133,7 @@ class Case(CaseOutcome, Base):
     urgent: Mapped[bool] = mapped_column(default=False)
     """Whether the case is urgent. Derived from its type and answers, and stored for the queue."""
     answers_text: Mapped[str] = mapped_column(default="", deferred=True)
-    """The form's free-text answers and the last digits of its meter numbers, for search."""
+    """For search: free-text answers, the last digits of meter numbers, and the street's keys."""
     form: Mapped[dict[str, Any]]
     role_fields: Mapped[dict[str, Any] | None]
     """`Roles.renamed` of the case's type version, so that SQL can read an answer by its role."""
@@ -246,6 +247,10 @@ class Case(CaseOutcome, Base):
     )
     """Unstemmed, space-separated tokens of the case's text, for prefix search."""
     search_text: Mapped[str] = mapped_column(Computed(SEARCH_TEXT, persisted=True), deferred=True)
+
+    def index_answers(self, free_text: str) -> None:
+        """Make the answers searchable, and every spelling of the street in `property_text`."""
+        self.answers_text = " ".join([free_text, *street_keys_in(self.property_text)]).strip()
 
     def form_for(self, actor: Actor) -> dict[str, Any]:
         """Return the answers that the actor may see."""

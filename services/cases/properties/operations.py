@@ -10,6 +10,7 @@ from services.cases.store import case_types, previous_firms
 from services.cases.store.access import side_of
 from services.chassis.db.work import Work, autocommit
 from services.chassis.norway import Property
+from services.chassis.norway.places import parse_street
 
 
 @autocommit
@@ -59,8 +60,10 @@ def _transferred(work: Work, requested: Property, besides: set[str]) -> list[Cas
 
 
 def _distinct(addresses: list[str]) -> list[str]:
-    """Drop the addresses that repeat an earlier one in another letter case."""
-    first: dict[str, str] = {}
+    """Drop the addresses that repeat an earlier one in another spelling."""
+    first: dict[object, str] = {}
     for address in addresses:
-        first.setdefault(address.casefold(), address)
+        named = parse_street(address)
+        key = (named.street_key, named.houses, named.flat) if named.houses else address.casefold()
+        first.setdefault(key, address)
     return list(first.values())

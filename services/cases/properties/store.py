@@ -6,10 +6,11 @@ from collections.abc import Collection, Sequence
 from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import Row, Select, bindparam, func, select
+from sqlalchemy import Row, Select, bindparam, case, func, select
 from sqlalchemy.orm import Session, load_only
 
 from services.cases.catalogue.warnings import NEW_METER, OLD_METER
+from services.cases.meters.reports import WORK_NOT_DONE
 from services.cases.model import Case, DeliveredItem, Duty, WorkOrder
 from services.cases.model.case import answer
 from services.cases.search.store.same_property import ON_PLOTS, plot_parameters
@@ -32,7 +33,7 @@ class FoundCase(NamedTuple):
 
     row: Case
     meter_keys: dict[str, str | None]
-    """The normalised meter number in each of `METER_FIELDS`."""
+    """The normalised meter number in each of `METER_FIELDS`; none if the work was not done."""
 
 
 def list_cases(work: Work, plot: str) -> tuple[list[FoundCase], int]:
@@ -58,7 +59,7 @@ def _newest(side: Side) -> Select[*tuple[Any, ...]]:
         .limit(bindparam("limit"))
         .subquery()
     )
-    keys = (func.meter_key(answer(role)) for role in METER_FIELDS)
+    keys = (case((~WORK_NOT_DONE, func.meter_key(answer(role)))) for role in METER_FIELDS)
     return (
         select(Case, newest.c.total, *keys)
         .join(newest, newest.c.id == Case.id)

@@ -18,12 +18,13 @@ from services.cases.contract.types.owners import RepairDemand, RepairOrderPage, 
 from services.cases.domain.deadlines import appeal_until, local_day
 from services.cases.model import Case
 from services.cases.repair_orders import order, store
-from services.cases.repair_orders.rules import Terms, is_named
+from services.cases.repair_orders.rules import Terms
 from services.cases.store import case_types, cases, identity, zones
 from services.chassis.db import cursors
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Question
+from services.chassis.norway.same_place import Place
 
 MAX_AHEAD = timedelta(days=1096)
 PAGE_SIZE = 100
@@ -100,7 +101,7 @@ def look_up_repair_order(request: LookUpRepairOrder, work: Work) -> RepairDemand
         raise FirmNotApproved
     row = store.find(work.session, work.actor.utility, full_number(request.number) or "")
     demand = row and order.demand(work, row)
-    if not (row and demand and is_named(demand.property, request.address)):
+    if not (row and demand and Place.of(demand.property).is_named(request.address)):
         raise InvalidRequest(errors=[FieldError(field="number", code="repair_order_not_found")])
     record_case_read(work, row.id)
     return demand

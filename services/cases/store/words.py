@@ -1,7 +1,7 @@
 """SQL conditions for full-text search of cases.
 
 A search matches Norwegian word stems and prefixes of names, numbers, addresses and answers. A
-single word also matches any substring of a name or an address.
+single word also matches any substring of a name or an address, and a street any of its spellings.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ from services.cases.model import Case
 from services.cases.model.case_indexes import FOUND_BY
 from services.chassis import clock
 from services.chassis.norway import plain_words
+from services.chassis.norway.streets import with_street_keys
 
 REREAD_SECONDS = 600.0
 MIN_CACHED_SHARE = 0.01
@@ -120,6 +121,8 @@ def share_of_cases(session: Session, q: str) -> float:
 def matching(q: str, search: Any, pieces: Any, search_text: Any) -> ColumnElement[bool]:
     """Return the SQL condition that all words match by stem or by prefix, ignoring accents."""
     found = [search.op("@@")(_stems(q)), pieces.op("@@")(func.beginnings(q))]
+    if keyed := _by_street_keys(q):
+        found.append(pieces.op("@@")(func.beginnings(keyed)))
     return or_(*found, _has_substring(search_text, q)) if searches_substrings(q) else or_(*found)
 
 
@@ -129,6 +132,9 @@ def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
     `mark` restricts it to the cases indexed with that marker token.
     """
     requested = _index_query(q, _uncommon(session, q))
+    if keyed := _by_street_keys(q):
+        by_keys = func.beginnings(_uncommon(session, keyed))
+        requested = requested.op("||", return_type=TSQUERY())(by_keys)
     if mark is None:
         found = INDEXED_WORDS.op("@@")(requested)
         return or_(found, _has_substring(Case.search_text, q)) if searches_substrings(q) else found
@@ -156,6 +162,12 @@ def half_year_marks(utility: str, at: ScalarSelect[Any], *, descending: bool) ->
     )
     others = func.tsquery_not(own.op("||", return_type=TSQUERY())(following), type_=TSQUERY)
     return select(func.unnest(array([own, following, others])).label("mark")).subquery()
+
+
+def _by_street_keys(q: str) -> str:
+    """Return the search with the keys of its street names; empty if it has none."""
+    keyed = "" if _SEARCH_OPERATORS.search(q) else with_street_keys(q)
+    return keyed if "#" in keyed else ""
 
 
 def _stems(q: str) -> ColumnElement[Any]:

@@ -17,6 +17,11 @@ ColumnMapping = Annotated[
     Field(max_length=50),
 ]
 """Field name to column number, counted from 1. 0 means that no column is read for the field."""
+ColumnContent = Literal[
+    "serial_number", "address", "house", "letter", "flat", "kommunenr", "plot", "integer",
+    "reading", "date", "date_or_yes", "orgnr", "email", "phone",
+]  # fmt: skip
+"""What the cells of a column look like."""
 
 
 class ColumnSpec(Message):
@@ -27,6 +32,10 @@ class ColumnSpec(Message):
     required: list[str]
     with_fallback: list[str] = []
     """Fields whose second-best column is read where the best one is empty."""
+    contents: dict[str, ColumnContent] = {}
+    """What most cells must look like, by field. Other fields take any text."""
+    words: dict[str, list[str]] = {}
+    """Values, spelled like the headers, of which a field's column must have at least one."""
 
 
 class TableOptions(Message):

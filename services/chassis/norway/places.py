@@ -9,9 +9,15 @@ from __future__ import annotations
 import re
 import unicodedata
 from dataclasses import dataclass
+from functools import cached_property, lru_cache
 from itertools import chain
 
-from services.chassis.norway.streets import ends_street_name, is_street_word, street_stem
+from services.chassis.norway.streets import (
+    ends_street_name,
+    is_street_word,
+    street_key,
+    street_stem,
+)
 
 _LABEL = re.compile(
     r"(?<![^\W\d])(?:(?:gb|[gbfsk]\.? ?|(?:g[aå]rds|bruks|feste|seksjons|kommune|matrikkel) ?)"
@@ -21,18 +27,21 @@ _LABEL = re.compile(
 _PARTS = {"k": "kommunenr", "g": "gnr", "b": "bnr", "f": "fnr", "s": "snr"}
 _LABELLED = re.compile(rf"({_LABEL.pattern})(\d{{1,5}})(?!\d| ?[-/] ?\d)")
 _CADASTRAL = re.compile(
-    r"(?:[^\d,]{1,60}, ?)?"  # a farm's name, as in "Brønnsgården, 305/1"
-    r"(?:(?P<kommunenr>\d{4})(?: ?- ?| |/(?=\d{1,5}/)))?"
-    r"(?P<gnr>\d{1,5}) ?/ ?(?P<bnr>\d{1,5})(?:/(?P<fnr>\d{1,5}))?(?:/(?P<snr>\d{1,5}))?[/.]?"
-    r"(?:,? [^\d]{1,60})?"  # a municipality's name
+    r"(?:(?P<farm>[^\d,]{1,60}(?:, ?| )))?"  # as in "Brønnsgården, 305/1"
+    r"(?:(?P<kommunenr>\d{3,4})(?: ?[-–:] ?| |(?<=\d{4})/(?=\d{1,5}/)|/(?=(?:\d{1,5}/){3}\d)))?"
+    r"(?P<gnr>\d{1,5}) ?/ ?(?P<bnr>\d{1,5})"
+    r"(?: ?/ ?(?P<fnr>\d{1,5}))?(?: ?/ ?(?P<snr>\d{1,5}))?[/.]?"
+    r"(?:-\d{1,4})?"  # one of several buildings on a plot without a street address
+    r"(?:,? (?:\d{4} )?[^\d]{1,60})?"  # a town or municipality
 )
 _EXTRA_WORDS = re.compile(
     r"[, ](?:norge|noreg|norway|kommune)\b(?! ?\d)|\b(?:(?:hus)?nr|nummer)(?=[.: ]{0,2}\d)"
-    r"|\bno?-(?=\d{4})|\b\d{1,2}\.? ?(?:etg|etasje)\b"
+    r"|\bno?-(?=\d{4})|\b\d{1,2}\.? ?(?:et|etg|etasje)\b"
+    r"|(?:(?<=\d)|(?<=\d[a-z])), ?\d{1,5}/\d[\d/-]*"
     r"|\b(?:oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)"
     r"| (?:i (?!\d{4})|c/o\b|[muv][/.] ?(?=[^\W\d]{2})|u (?=et))"
 )
-"""The country, `nr.`, a floor, an entrance, a remark, or a word that looks like a house letter."""
+"""The country, `nr.`, a floor, a plot, an entrance, a remark, or a word like a house letter."""
 _PLOT = re.compile(
     f"(?:{_LABEL.pattern})?" * 2 + _LABEL.pattern + r"\d{1,5}" + r"(?: ?[-/] ?\d{1,5})?" * 4
 )
@@ -46,15 +55,24 @@ _FLAT = re.compile(
 _HOUSE_END = re.compile(r"\d(?: ?[a-z]\b)?")
 _MORE_HOUSE = re.compile(r" ?([-–/+&]|og |til |,(?= ?\d)) ?(\d{1,3}|(?=[a-z]\b)) ?([a-z]?)\b")
 """A further house in `12-14`, `7A-C` or `2, 4 og 6`."""
+_TO = ("-", "–", "til ")
 _TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?|,")
-_NOT_A_STREET = frozenset(
-    {"bygg", "blokk", "hus", "hytte", "tomt", "inngang", "seksjon", "postboks", "pb"}
-    | {"rom", "bod", "garasje", "hybel", "etasje", "etg", "måler", "målar", "kum"}
+_ROOM = re.compile(
+    r"bygg|blokk|hus|hytte|tomt|inngang|seksjon|postboks|pb|hybel|etasje|etg|bad|wc|lager|verksted"
+    r"|rom|kum|bod|garasje|(?:vann|vass)?mål[ae]r|kjell[ae]r|(?:vaske|fyr|bade|kjeller)rom"
 )
+"""A word that may be followed by a number, but names no street."""
+_TERRAIN = re.compile(
+    r"(?:haug|ås|dal|skog|koll|lund|hag|topp|stubb|mo|vang|voll)en$|(?:jord|berg|nes|far)et$"
+    r"|(?:mark|myr|vik|løkk|eng|grend|slett|kleiv|høgd)a$"
+)
+"""An ending of many names of streets, but also of farms."""
 _ORDINAL = frozenset({"s", "de", "des", "te", "tes"})
 _POSTCODE_DIGITS = 4
 _POSTCODE = re.compile(r", ?(\d{4}) [^\W\d]{2}")
-_MAX_HOUSES = 50
+_LONGEST_SIDE, _LONGEST_ROW, _LONGEST_PAIR = 100, 20, 4
+"""The widest span of house numbers: on one side (`2-40`), in a row (`1-6`), and in `12/14`."""
+_FLOOR_AND_FLAT = re.compile(r"[1-9](?:0[1-9]|1\d|20)")
 
 
 @dataclass(frozen=True)
@@ -70,7 +88,7 @@ class CadastralNumber:
 
 @dataclass(frozen=True)
 class StreetAddress:
-    """A typed address, in lower case and with the street name's endings reduced to prefixes."""
+    """A typed address, in lower case."""
 
     street: tuple[str, ...]
     number: int | None = None
@@ -84,15 +102,15 @@ class StreetAddress:
     flat: str = ""
     """`H0402` or `leil. 3`."""
 
-    @property
+    @cached_property
     def street_key(self) -> str:
         """The street's name in one spelling, whether it was typed in one word or in several."""
-        return "".join(self.street)
+        return street_key(self.street)
 
     @property
     def terms(self) -> str:
         """The words as Kartverket's `sok` parameter, each matched as a prefix unless a number."""
-        words = (*self.street, *self.town)
+        words = (*map(street_stem, self.street), *self.town)
         return " ".join(word if word[0].isdecimal() else f"{word}*" for word in words)
 
     def is_same_house(self, other: StreetAddress) -> bool:
@@ -112,16 +130,28 @@ class StreetAddress:
 def parse(typed: str) -> CadastralNumber | StreetAddress | None:
     """Return what the text names; None if it has no letters or digits."""
     text = _normalised(typed)
-    parts = {_PARTS.get(label[0], ""): number for label, number in _LABELLED.findall(text)}
-    if found := _CADASTRAL.fullmatch(_LABEL.sub("", _LABELLED.sub("", text)).strip(" ,")):
-        parts |= {name: value for name, value in found.groupdict().items() if value}
-    if parts.keys() >= {"gnr", "bnr"}:
-        numbers = (int(parts.get(name, 0)) for name in ("gnr", "bnr", "fnr", "snr"))
-        return CadastralNumber(parts.get("kommunenr"), *numbers)
+    parts = [(_PARTS.get(label[0], ""), number) for label, number in _LABELLED.findall(text)]
+    found = _CADASTRAL.fullmatch(_LABEL.sub("", _LABELLED.sub("", text)).strip(" ,;"))
+    if found and not _is_street_address(found):
+        parts += [(name, value) for name, value in found.groupdict().items() if value]
+    named = dict(parts)
+    if named.keys() >= {"gnr", "bnr"} and len(named) == len(set(parts)):
+        numbers = (int(named.get(name, 0)) for name in ("gnr", "bnr", "fnr", "snr"))
+        return CadastralNumber(
+            named["kommunenr"].zfill(4) if "kommunenr" in named else None, *numbers
+        )
     address = parse_street(typed)
     return address if address.street or address.number is not None else None
 
 
+def _is_street_address(found: re.Match[str]) -> bool:
+    """Tell `Storgata 12/3` and `Haugen 12/14` from a farm and its plot, `Sørgarden 953/51`."""
+    name = (found["farm"] or ",").strip(". ")
+    is_pair = 0 < int(found["bnr"]) - int(found["gnr"]) <= _LONGEST_PAIR and not found["fnr"]
+    return not name.endswith(",") and (is_pair or ends_street_name(name))
+
+
+@lru_cache(maxsize=4096)
 def parse_street(typed: str) -> StreetAddress:
     """Split an address at its house number. The names in it may have numbers too."""
     text, flat = _normalised(typed), ""
@@ -134,14 +164,25 @@ def parse_street(typed: str) -> StreetAddress:
     if len(tokens) == 2 and _is_house_number(tokens[0]) and _is_letter(tokens[1]):
         return StreetAddress((), int(tokens[0]), tokens[1], flat=flat)
     at = _house_number_in(own) or _house_number_in(tokens) or len(tokens)
-    if tokens[at + 1 : at + 2] and tokens[at + 1].isdecimal():  # a street named "Gate 1"
-        at += len(tokens[at + 1]) < _POSTCODE_DIGITS
-    street, rest = tuple(map(street_stem, tokens[:at])), tokens[at + 1 :]
+    if at == 1 and is_street_word(tokens[0]) and "".join(tokens[2:3]).isdecimal():
+        at += len(tokens[2]) < _POSTCODE_DIGITS  # a street named "Gate 1"
+    street, rest = tuple(tokens[:at]), tokens[at + 1 :]
     if at == len(tokens) or tokens[at] in _POSTCODE.findall(text):
         return StreetAddress(street, town=tuple(tokens[at:]), flat=flat)
     number, letter = int(tokens[at]), rest.pop(0) if rest and _is_letter(rest[0]) else ""
+    if not flat and len(more) == 1 and _is_flat(number, *more[0][:2]):
+        flat, more = f"leil. {more[0][1]}", []
+    is_clear = is_clear and len(_house_numbers_in(own)) < 2
     houses = _houses(number, letter, more) if is_clear else frozenset()
     return StreetAddress(street, number, letter, (*before, *rest), houses, bool(more), flat)
+
+
+def looks_like_address(typed: str) -> bool:
+    """Return whether a text names a street, a house or a plot, unlike `Kjeller` or `Vaskerom 2`."""
+    named = parse(typed)
+    if not isinstance(named, StreetAddress):
+        return named is not None
+    return bool(named.street) and _likeness(named.street[-1]) + bool(named.houses) > 1
 
 
 def may_have_label(text: str) -> bool:
@@ -187,21 +228,30 @@ def _street_part(tokens: list[str]) -> tuple[list[str], list[str], list[str], bo
 
 def _likeness_to_street(part: list[str]) -> int:
     at = _house_number_in(part)
-    if not at or part[0] in _NOT_A_STREET:
+    if not at or _ROOM.fullmatch(part[0]):
         return 0
-    return 3 if ends_street_name(part[at - 1]) else 2 if len(part[at]) < _POSTCODE_DIGITS else 1
+    return 3 if _likeness(part[at - 1]) > 1 else 2 if len(part[at]) < _POSTCODE_DIGITS else 1
+
+
+def _is_flat(house: int, joint: str, further: str) -> bool:
+    """Return whether the second number of `12-101` is a flat. In `96-104` it is a house."""
+    if not _FLOOR_AND_FLAT.fullmatch(further):
+        return False
+    span = int(further) - house
+    return not 0 < span <= (house / 2 if joint in _TO and span % 2 == 0 else 2)
 
 
 def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[str]:
-    """Expand `2-6` to one side of the street, and `7A-C` to its letters."""
+    """Expand `2-6` to one side of the street, and `7A-C` to its letters. Empty if implausible."""
     houses = {f"{number}{letter}"}
     for joint, digits, last_letter in more:
         last = int(digits or number)
-        if not number <= last <= number + 2 * _MAX_HOUSES:  # `12-3` may be a flat
+        longest = _LONGEST_ROW if (last - number) % 2 else _LONGEST_SIDE
+        if not 0 <= last - number <= (_LONGEST_PAIR if joint == "/" else longest):
             return frozenset()
-        if joint in ("-", "–", "til ") and last > number:
+        if joint in _TO and last > number:
             houses.update(map(str, range(number, last, 2 - (last - number) % 2)[1:]))
-        elif joint in ("-", "–", "til ") and letter and last_letter:
+        elif joint in _TO and letter and last_letter:
             houses.update(f"{number}{chr(x)}" for x in range(ord(letter), ord(last_letter)))
         number, letter = last, last_letter
         houses.add(f"{number}{letter}")
@@ -209,21 +259,32 @@ def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[
 
 
 def _house_number_in(tokens: list[str]) -> int:
-    """Return the position of the house number, or 0 if there is none.
+    """Return the position of the house number, or 0 if there is none."""
+    return next(iter(_house_numbers_in(tokens)), 0)
 
-    It is the first number after a word, unless the name goes on, as in `Kong Olav 5s gate 10`.
+
+def _house_numbers_in(tokens: list[str]) -> list[int]:
+    """Return the positions of the numbers whose preceding word is most like a street's name.
+
+    A number is part of the name if the name goes on, as in `Kong Olav 5s gate 10`.
     """
-    found = 0
+    ranks: dict[int, tuple[int, bool]] = {}
     for at in (at for at, token in enumerate(tokens) if at and _is_house_number(token)):
-        word, rest = tokens[at - 1], [x for x in tokens[at + 1 : at + 3] if x not in _ORDINAL]
-        if ends_street_name(word):
-            return at
-        is_name = len(word) > 1 and word.isalpha() and word not in _NOT_A_STREET
+        rest = [x for x in tokens[at + 1 : at + 3] if x not in _ORDINAL]
+        if ends_street_name(tokens[at - 1]):
+            return [at]
         if rest and is_street_word(rest[0]):
-            found = 0
-        elif not found or (is_name and len(tokens[at]) < _POSTCODE_DIGITS):
-            found = at
-    return found
+            ranks.clear()
+        elif _likeness(tokens[at - 1]) or not (ranks or (at == 1 and _ROOM.fullmatch(tokens[0]))):
+            ranks[at] = _likeness(tokens[at - 1]), len(tokens[at]) < _POSTCODE_DIGITS
+    return [at for at, rank in ranks.items() if rank == max(ranks.values())]
+
+
+def _likeness(word: str) -> int:
+    """Rate a word as the end of a street's name: 0 for a room or a letter, 2 for a typical one."""
+    if len(word) < 2 or not word.isalpha() or _ROOM.fullmatch(word):
+        return 0
+    return 2 if ends_street_name(word) or _TERRAIN.search(word) else 1
 
 
 def _is_house_number(token: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from services.chassis.clock import OSLO
 
@@ -68,6 +68,12 @@ def _candidate_dates(written: str) -> Iterator[date]:
             year += 1900 if year >= PIVOT else 2000
         with suppress(ValueError):
             yield date(year, MONTHS.get(found["month"]) or int(found["month"]), int(found["day"]))
+
+
+def read_serial(written: str) -> date | None:
+    """Return a spreadsheet's date from 1982 to 2036, from a cell without a date format."""
+    is_serial = re.fullmatch(r"[34]\d{4}(?:[.,]\d{1,15})?", written)
+    return date(1899, 12, 30) + timedelta(days=int(written[:5])) if is_serial else None
 
 
 def is_stand_in(written: str) -> bool:

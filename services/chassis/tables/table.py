@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 
 from services.chassis.messages.tables import ColumnSpec, TableEncoding, TableOptions
-from services.chassis.tables.columns import folded
 from services.chassis.tables.delimited import SEPARATORS, csv_rows, declared_separator
 from services.chassis.tables.encoding import decode
 from services.chassis.tables.errors import NoTable
+from services.chassis.tables.headers import folded
 from services.chassis.tables.numbers import NumericCell
 from services.chassis.tables.workbook import SIGNATURES, read_sheets, sheet_rows
 from services.chassis.text import clean_text
@@ -40,6 +40,8 @@ class Table:
     encoding: TableEncoding | None = None
     sheet: str = ""
     sheets: list[str] = field(default_factory=list)
+    may_be_cut: bool = False
+    """Whether the text ends in the middle of a row, as after an interrupted transfer."""
 
     def __iter__(self) -> Iterator[list[str]]:
         """Yield the header, then the cells of each row."""
@@ -63,8 +65,17 @@ def read_rows(
         return _split(csv_rows(text, separator), known, options.header_line)
 
     (line, header), rows = split()
-    rows = _of_width(len(header), rows, has_line_end=text.endswith(("\n", "\r")))
-    return Table(line, header, rows, lambda: split()[1], encoding)
+    last = text[max(text.rfind("\n"), text.rfind("\r")) + 1 :]
+    is_short = any(1 < len(x) < len(header) for _, x in csv_rows(last, separator, check=False))
+    whole = [len(x) >= len(header) for _, x in _first(split()[1])] if is_short else []
+    return Table(
+        line,
+        header,
+        _of_width(len(header), rows),
+        lambda: split()[1],
+        encoding,
+        may_be_cut=is_short and any(whole) and all(whole[:-1]),
+    )
 
 
 def _workbook(content: bytes, known: Collection[str], options: TableOptions) -> Table:
@@ -138,14 +149,9 @@ def _unwrapped(cell: str) -> str:
     return cell[1:] if cell.startswith(("'+", "'-", "'=", "'@")) else cell
 
 
-def _of_width(width: int, rows: Iterable[Row], *, has_line_end: bool) -> Iterator[Row]:
-    """Raise NoTable for a row that is too wide, a sign of an unquoted separator, or if the text
-    ends in the only row that is too narrow, a sign of an interrupted transfer."""
-    full, narrow, line, cells = 0, 0, 0, list[str]()
+def _of_width(width: int, rows: Iterable[Row]) -> Iterator[Row]:
+    """Raise NoTable for a row that is too wide, a sign of an unquoted separator."""
     for line, cells in rows:
         if any(cells[width:]):
             raise NoTable("cells", line=line)
-        full, narrow = full + (len(cells) >= width), narrow + (len(cells) < width)
         yield line, cells
-    if not has_line_end and full and narrow == 1 and 1 < len(cells) < width:
-        raise NoTable("cut", line=line)

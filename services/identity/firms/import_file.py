@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pydantic import ValidationError
 
 from services.chassis.messages.tables import ColumnSpec, TableOptions
-from services.chassis.tables import NoTable, match_columns, read_rows
+from services.chassis.tables import NoTable, match_columns, read_rows, sample_rows
 from services.identity.contract.errors import UnreadableFile
 from services.identity.contract.types.user_import import MOST_LINES, LineProblem
 
@@ -26,7 +26,9 @@ def read_table(
     options = options or TableOptions()
     try:
         table = read_rows(base64.b64decode(content, validate=True), spec, options)
-        columns = match_columns(table.header, spec, options.mapping)
+        columns = match_columns(
+            table.header, spec, options.mapping, sample_rows(table.read_again())
+        )
         columns.check()
         for count, (line, row) in enumerate(table.rows):
             if count >= MOST_LINES:

@@ -60,6 +60,16 @@ class Utility(Base):
     """What the privacy and accessibility pages name (`LegalNotices`)."""
 
 
+class ImportLayout(Base):
+    """The columns that a utility has chosen for import files with the same headers."""
+
+    __tablename__ = "import_layout"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    layout: Mapped[str] = mapped_column(primary_key=True)
+    mapping: Mapped[dict[str, Any]]
+
+
 class Firm(Base):
     """A firm's installation-wide identity. Data specific to a utility is in `FirmAtUtility`."""
 

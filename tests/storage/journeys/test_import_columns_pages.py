@@ -37,3 +37,16 @@ def test_another_column_for_the_case_number_replaces_the_staged_rows(new_tab):
     assert "Linje 4" in tab.open("/import/rader?q=rettnummer").text()
     tab.open("/import").press("Forkast radene")
     assert "Ingen rader" in tab.open("/import/rader?q=rettnummer").text()
+
+
+def test_the_preview_asks_before_it_offers_the_import_and_remembers_the_answer(new_tab):
+    rows = [["Målernr", "Adresse", "Adresse anlegg"], [72009001, "Eierveien 1", "Målerveien 9"]]
+    tab = upload(new_tab("administrator", "/malere/import"), rows, "Prøv uten å lagre")
+    assert "Hvilken kolonne skal leses som «Adresse»?" in tab.text()
+    assert "Gjennomfør importen" not in tab.text()
+    tab.check("column.address=3")
+    tab.press("Prøv med disse valgene").press("Gjennomfør importen")
+    assert "Målerveien 9" in tab.open("/malere/72009001").text()
+
+    again = upload(tab.open("/malere/import"), rows, "Prøv uten å lagre").text()
+    assert ("Hvilken kolonne" in again, "Valgt ved forrige import." in again) == (False, True)

@@ -24,7 +24,6 @@ from services.cases.contract.operations.meters import (
     CorrectMeter,
     DismissMeterJob,
     ExportMeterSwaps,
-    GetMeter,
     GetMeterExport,
     GetMeterOverview,
     ListMeters,
@@ -231,14 +230,6 @@ def test_a_meter_that_was_read_after_its_removal_is_listed_until_staff_correct_i
     assert life.call("staff", ListMeters(conflicts=True)).items == []
 
 
-def test_a_meter_that_is_fitted_and_replaced_on_one_day_stays_removed_by_a_row_without_a_date(life):
-    accept(life, on_paper(life))
-    load(life, {"number": "1001", "address": PLACE["address"]})
-    accept(life, on_paper(life, "1001", "1002"))
-
-    assert look_up(life) == "1002"
-
-
 def test_moving_a_meter_gives_billing_no_line(life):
     answers = {"meter_work": "move", "new_meter_reading": 13}
     case = accept(life, on_paper(life, new="", old_meter_reading=None, **answers))
@@ -328,20 +319,6 @@ def test_staff_can_confirm_a_job_that_looks_repeated(life, numbers):
     assert (len(billed(life, second)), waiting(life)) == (1, {})
 
 
-def test_imported_rows_that_repeat_an_undone_job_are_listed_until_it_is_accepted_again(life):
-    load(life, ROW)
-    case, day = accept(life, on_paper(life)), str(days(-5))
-    removed = ROW | {"reading": "600", "read_on": day, "removed_on": day}
-    load(life, removed, {"number": "1001", "address": PLACE["address"]})
-
-    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
-    conflicts = life.call("staff", ListMeters(conflicts=True)).items
-    assert [x.number for x in conflicts] == ["1000", "1001"]
-    assert "angret jobb" in life.town.shown("/malere/1001")
-    accept(life, case)
-    assert life.call("staff", ListMeters(conflicts=True)).items == []
-
-
 @pytest.mark.parametrize(("returned", "listed"), [(1234, []), (1800, [["old_meter_reading"]])])
 def test_another_reading_when_the_meter_is_returned_lists_the_job(life, returned, listed):
     case = accept(life, on_paper(life, old_meter_reading=1234))
@@ -359,18 +336,6 @@ def test_dismissing_a_job_with_two_readings_reverses_its_line(life):
     life.others.call(DismissMeterJob(case_id=case.case_id))
 
     assert (billed(life, case), waiting(life)) == ([], {})
-
-
-def test_a_corrected_meter_of_an_undone_job_is_listed_until_it_is_accepted_again(life):
-    case = accept(life, on_paper(life))
-    life.call("staff", CorrectMeter(number="1001", address=f"{PLACE['address']} H0201"))
-
-    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
-    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1001"]
-    accept(life, case)
-    history = life.call("staff", GetMeter(number="1001"))
-    assert {x.kind for x in history.facts} == {"fitted", "corrected"}
-    assert not history.meter.has_conflict
 
 
 def test_a_reversal_precedes_the_line_of_another_case_that_replaces_it(life):
@@ -397,44 +362,6 @@ def test_an_imported_row_that_repeats_a_corrected_reading_is_listed(life):
     assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]
 
 
-def test_a_stock_list_or_a_correction_without_a_date_overrides_no_case(life):
-    load(life, ROW)
-    accept(life, on_paper(life))
-    in_stock = [{"number": number, "address": "Lagerveien 1"} for number in ("1000", "1001")]
-    assert load(life, *in_stock) == {"ignored": 2}
-    with pytest.raises(RemoteRefusal):
-        life.call("staff", CorrectMeter(**in_stock[1], reading="3"))
-
-    found = life.call("staff", ListMeters()).items
-    assert {x.number: (x.place.address, bool(x.removed_on)) for x in found} == {
-        "1000": (PLACE["address"], True),
-        "1001": (PLACE["address"], False),
-    }
-
-
-def test_a_jobs_final_reading_counts_before_a_row_of_the_same_day(life):
-    def meter():
-        found = life.call("staff", GetMeter(number="1000")).meter
-        return found.reading, found.has_conflict
-
-    load(life, ROW | {"reading": "590", "read_on": str(days(-5))})
-    case = accept(life, on_paper(life))
-    assert meter() == (600, False)
-
-    load(life, ROW | {"reading": "600", "read_on": str(days(-5))})
-    life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=595, sure=True))
-    assert meter() == (595, True)
-
-
-def test_a_row_from_before_a_job_does_not_repeat_it(life):
-    load(life, ROW)
-    case = accept(life, on_paper(life, "1001", "1000"))
-    numbers = {"old_meter_number": "1000", "new_meter_number": "1001"}
-    life.others.call(ReportMeterWork(case_id=case.case_id, **numbers, sure=True))
-
-    assert life.call("staff", ListMeters(conflicts=True)).items == []
-
-
 @pytest.mark.parametrize("swapped_ago", [None, 10, 90])
 def test_a_returned_meter_is_billed_unless_another_job_removed_it(life, swapped_ago):
     load(life, ROW)
@@ -450,18 +377,44 @@ def test_a_returned_meter_is_billed_unless_another_job_removed_it(life, swapped_
     assert (lines, waiting(life), look_up(life)) == expected
 
 
-@pytest.mark.parametrize("is_accepted_again", [False, True])
-def test_a_row_that_repeats_an_undone_job_is_a_conflict_also_if_it_comes_later(
-    life, is_accepted_again
-):
-    load(life, ROW)
-    accept(life, case := on_paper(life))
-    life.others.call(ReopenNotice(case_id=case.case_id, reason="Feil måler"))
-    if is_accepted_again:
-        accept(life, case)
-    day = str(days(-5))
-    removed = ROW | {"reading": "600", "read_on": day, "removed_on": day}
-    load(life, removed, ROW | {"number": "1001", "reading": "0", "read_on": day})
+def conflicts(life):
+    return {x.number: x.conflict for x in life.call("staff", ListMeters(conflicts=True)).items}
 
-    listed = {x.number for x in life.call("staff", ListMeters(conflicts=True)).items}
-    assert listed == (set() if is_accepted_again else {"1000", "1001"})
+
+def test_a_swap_that_billing_does_not_book_is_listed_until_it_does(life):
+    load(life, ROW)
+    accept(life, on_paper(life))
+    life.others.wait(13)
+    assert (load(life, ROW), conflicts(life)) == ({"ignored": 1}, {})
+    life.others.wait(1)
+    load(life, ROW)
+    assert conflicts(life) == {"1000": "in_use"}
+    assert "fakturasystemet har den i bruk" in life.town.shown("/malere")
+
+    load(life, ROW | {"removed_on": str(days(-19))})
+    assert conflicts(life) == {}
+
+
+@pytest.mark.parametrize("is_imported", [True, False])
+def test_a_swap_whose_old_meter_no_job_has_fitted_any_more_is_listed(life, is_imported):
+    if is_imported:
+        load(life, ROW)
+    first = accept(life, on_paper(life, ago=9))
+    second = accept(life, on_paper(life, "1001", "1002"))
+    assert conflicts(life) == {}
+    life.others.call(ReportMeterWork(case_id=first.case_id, new_meter_number="1009", sure=True))
+    assert conflicts(life)["1001"] == "unknown"
+
+    life.others.call(ReportMeterWork(case_id=second.case_id, old_meter_number="1009", sure=True))
+    assert "1001" not in conflicts(life)
+
+
+def test_a_planned_swap_that_is_called_off_has_fitted_no_meter(life):
+    load(life, ROW)
+    answers = swap("1000", "55500123", properties=[PLACE], old_meter_reading=600)
+    del answers["fitted_on"]
+    case = accept(life, life.town.submit("VMAL", **answers))
+    life.others.call(CloseCase(case_id=case.case_id, sure=True))
+
+    assert "55500123" not in life.town.shown("/eiendommer/4601-164-123")
+    assert doubts(life, "1000", 600, new_meter_number="55500123") == []

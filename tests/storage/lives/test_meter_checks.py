@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.features.meters.meter_file import read_meter_file
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
@@ -13,14 +12,14 @@ from services.cases.contract.operations.completion import (
 )
 from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import ReopenNotice
-from services.cases.contract.operations.meters import CorrectMeter, ReportMeterWork
+from services.cases.contract.operations.meters import ReportMeterWork
 from services.cases.contract.operations.reading import GetTimeline
-from services.chassis.messages.tables import TableOptions
 from tests.storage.cases.meter_forms import swap
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, billed, on_paper, waiting
 from tests.storage.lives.test_meter_register import register, upload
 from tests.storage.lives.test_meters import ROW, doubts, load
+from tests.unit.gateway.features.meters.test_meter_file import file_of
 
 
 @pytest.mark.parametrize(
@@ -90,7 +89,7 @@ def test_a_round_without_an_answer_changes_no_meter(life, reading):
 )
 def test_a_reading_in_another_unit_than_cubic_metres_is_refused(life, header, cells, is_refused):
     content = f"Målernr;Adresse;{header}\n1;Lia 1;{cells}\n".encode()
-    [rows] = read_meter_file(content, TableOptions(mapping={"reading": 3}), "nb").batches
+    [rows] = file_of(content, reading=3).batches
 
     assert load(life, *rows.values()) == {"refused" if is_refused else "new": 1}
 
@@ -138,7 +137,7 @@ def test_a_meter_that_is_replaced_again_months_later_is_held_for_staff(life):
 def test_a_year_without_a_value_gives_the_year_before(nothing):
     header = "Målernr;Adresse;Stand 2025;Dato 2025;Stand 2026;Dato 2026"
     content = f"{header}\n1;Lia 1;900;31.12.2025;{nothing};{nothing}\n".encode()
-    [rows] = read_meter_file(content, TableOptions(), "nb").batches
+    [rows] = file_of(content).batches
 
     assert (rows[2]["reading"], rows[2]["read_on"]) == ("900", "31.12.2025")
 
@@ -167,14 +166,6 @@ def test_a_date_that_a_spreadsheet_left_as_a_number_is_read(life):
         "refused": 1,
     }
     assert str(register(life)["1000"].read_on) == "2025-12-31"
-
-
-def test_a_correction_that_a_case_outweighs_says_what_to_do(life):
-    accept(life, on_paper(life))
-
-    with pytest.raises(RemoteRefusal) as refusal:
-        life.call("staff", CorrectMeter(number="1001", address="Storgata 1B"))
-    assert "meter_correction_outweighed" in [each.code for each in refusal.value.errors]
 
 
 @pytest.mark.parametrize("closes_first", [True, False])

@@ -4,22 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.features.meters.meter_file import read_meter_file
 from services.cases.contract.operations.endings import ReopenNotice
-from services.cases.contract.operations.meters import CorrectMeter, ListMeters, ListMeterSwaps
-from services.chassis.messages.tables import TableOptions
+from services.cases.contract.operations.meters import ListMeters, ListMeterSwaps
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, on_paper
 from tests.storage.lives.test_meters import ROW, load, look_up
-
-
-def test_a_meter_that_two_houses_have_removed_is_a_conflict(life):
-    load(life, ROW)
-    accept(life, on_paper(life, ago=6))
-    neighbour = PLACE | {"bnr": 7, "address": "Storgata 3"}
-    accept(life, on_paper(life, new="1002", properties=[neighbour]))
-
-    assert [x.number for x in life.call("staff", ListMeters(conflicts=True)).items] == ["1000"]
+from tests.unit.gateway.features.meters.test_meter_file import file_of
 
 
 def test_a_new_meter_gets_the_flat_of_the_one_that_it_replaces(life):
@@ -47,14 +37,6 @@ def test_a_search_for_a_flat_finds_only_its_meters(life):
 
     found = [life.call("staff", ListMeters(q=q)).items for q in ("h0101", "H0301", "?")]
     assert [[x.number for x in each] for each in found] == [["1000"], [], []]
-
-
-def test_a_meter_that_returns_to_its_address_has_its_plot_again(life):
-    load(life, ROW | {"gnr": "164/229"})
-    for address in ("Storgata 11", "Storgata 1"):
-        load(life, {"number": "1000", "address": address})
-
-    assert [x.number for x in life.call("staff", ListMeters(q="164/229")).items] == ["1000"]
 
 
 def test_a_file_may_have_the_history_of_a_meter_that_was_moved(life):
@@ -105,19 +87,6 @@ def test_a_letter_in_its_own_column_follows_the_house(life):
     assert look_up(life, address="Oscar 2. gate 2B") == "1"
 
 
-@pytest.mark.parametrize(("given", "shown"), [("", 600), ("610", 610)])
-def test_a_jobs_reading_counts_once_staff_have_corrected_the_meters_place(life, given, shown):
-    load(
-        life, {"number": "1000", "address": "Feilveien 1", "reading": "100", "read_on": "1.1.2026"}
-    )
-    accept(life, on_paper(life))
-    day = str(days(-5))
-    right = {"address": PLACE["address"], "removed_on": day, "read_on": given and day}
-    meter = life.call("staff", CorrectMeter(number="1000", reading=given, **right)).meter
-
-    assert (meter.reading, meter.read_on, meter.has_conflict) == (shown, days(-5), False)
-
-
 @pytest.mark.parametrize(("at_fitting", "shown"), [(None, 600), (601, 601)])
 def test_a_meter_that_is_fitted_again_has_the_jobs_reading(life, at_fitting, shown):
     load(life, ROW)
@@ -130,7 +99,7 @@ def test_a_meter_that_is_fitted_again_has_the_jobs_reading(life, at_fitting, sho
 def test_a_new_reading_gets_the_new_date():
     header = b"Number;Adresse;Forrige stand;Avlest;Ny stand;Ny dato\n"
     content = header + b"1;Lia 1;5;1.1.2025;9;1.1.2026\n"
-    [rows] = read_meter_file(content, TableOptions(), "nb").batches
+    [rows] = file_of(content).batches
 
     assert (rows[2]["reading"], rows[2]["read_on"]) == ("9", "1.1.2026")
 

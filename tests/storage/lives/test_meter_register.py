@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import io
+from itertools import chain
 from pathlib import Path
 
 import openpyxl
 import pytest
 
-from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.meters import CorrectMeter, GetMeter, ListMeters
 from services.cases.contract.operations.zones import SetZone
 from tests.storage.lives.test_meters import ROW, load, look_up
@@ -16,36 +16,60 @@ from tests.storage.lives.test_meters import ROW, load, look_up
 SAMPLES = Path(__file__).parents[2] / "support" / "samples"
 
 
-def upload(life, content):
+def upload(life, content, query=""):
     """Import a file as the administrator, and return the answer."""
     if isinstance(content, str):
         content = (SAMPLES / f"meters-{content}").read_bytes()
-    return life.town.post("/api/v1/operator/meters/import?dry_run=false", content).json()
+    return life.town.post(f"/api/v1/operator/meters/import?dry_run=false{query}", content).json()
 
 
 def register(life, q=""):
     return {x.number: x for x in life.call("staff", ListMeters(q=q)).items}
 
 
-@pytest.mark.parametrize(
-    ("sample", "place", "number"),
-    [
-        ("address.csv", {"address": "Lyngbakken 24"}, None),
-        ("address.csv", {"address": "Lyngbakken 4"}, "71000010"),
-        ("address.csv", {"address": "Einerlia 12B", "gnr": 903, "bnr": 1}, "71000012"),
-        ("address.csv", {"address": "Einerlia 14", "gnr": 903, "bnr": 2}, "71000013"),
-        ("address.csv", {"address": "Einerlia 16", "gnr": 903, "bnr": 3}, "71000014"),
-        ("address.csv", {"address": "Einerlia 20", "gnr": 903, "bnr": 5}, "71000016"),
-        ("address-and-house.csv", {"address": "Rognlia 2"}, "71000011"),
-        ("address-and-house.csv", {"address": "Rognlia 22"}, None),
-        ("leasehold.csv", {"gnr": 904, "bnr": 1, "fnr": 17}, "71000020"),
-        ("leasehold.csv", {"gnr": 904, "bnr": 1, "fnr": 40}, None),
+FOUND = {  # by sample: address, gnr., bnr., leasehold and the meter that is filled in
+    "address": [
+        ("Lyngbakken 24", 164, 123, 0, None),
+        ("Lyngbakken 4", 164, 123, 0, "71000010"),
+        ("Einerlia 12B", 903, 1, 0, "71000012"),
+        ("Einerlia 14", 903, 2, 0, "71000013"),
+        ("Einerlia 16", 903, 3, 0, "71000014"),
+        ("Einerlia 20", 903, 5, 0, "71000016"),
     ],
-)
-def test_a_sample_meter_is_found_at_its_own_house_only(life, sample, place, number):
-    upload(life, sample)
+    "address-and-house": [
+        ("Rognlia 2", 164, 123, 0, "71000011"),
+        ("Rognlia 22", 164, 123, 0, None),
+    ],
+    "leasehold": [("Storgata 1", 904, 1, 17, "71000020"), ("Storgata 1", 904, 1, 40, None)],
+    "place-column": [
+        (f"Tyttebærveien {n}", 951, n, 0, x) for n, x in ((1, "72000001"), (3, "72000002"))
+    ],
+    "hnr": [("Multeveien 12", 951, 12, 0, "72000006")],
+    "spelling": [
+        ("Aske allé 5", 952, 1, 0, "72000011"),
+        ("Blåklokkestien 5", 952, 2, 0, "72000012"),
+        ("Sankt Hans gate 5", 952, 3, 0, "72000013"),
+        ("Almegata 12", 952, 4, 0, "72000014"),
+        ("Kvernhaugen 3", 952, 5, 0, "72000015"),
+    ],
+    "flat-as-range": [
+        ("Tindegata 33", 1, 1, 0, None),
+        ("Tindegata 47", 1, 2, 0, "72000022"),
+        ("Vikegata 101", 1, 3, 0, None),
+    ],
+    "farm-address": [
+        ("Nordgarden, 953/50-1", 953, 50, 0, "72000033"),
+        ("", 953, 51, 0, "72000034"),
+    ],
+}
 
-    assert look_up(life, **place) == number
+
+def test_a_sample_meter_is_found_at_its_own_house_only(life):
+    for sample in FOUND:
+        upload(life, f"{sample}.csv")
+
+    for address, gnr, bnr, fnr, number in chain(*FOUND.values()):
+        assert look_up(life, address=address, gnr=gnr, bnr=bnr, fnr=fnr) == number, address
 
 
 @pytest.mark.parametrize(
@@ -53,6 +77,11 @@ def test_a_sample_meter_is_found_at_its_own_house_only(life, sample, place, numb
     [
         ("open-dates.csv", [None, None, None]),
         ("year-columns.csv", [400]),
+        ("month-columns.csv", [200]),
+        ("swap-list.csv", [1500]),
+        ("reading-card.csv", [1500]),
+        ("other-columns.csv", [None]),
+        ("active-true.csv", [None]),
         ("three-decimals.xlsx", [412.375, 1290, 88.204]),
     ],
 )
@@ -70,11 +99,13 @@ def test_a_sample_that_cannot_be_believed_is_reported(life):
         SetZone(code="by", name="By", ranges=[{"kommunenr": "4601", "gnr_from": 1, "gnr_to": 999}]),
     )
     assert "måneden først" in str(upload(life, "month-first.csv"))
-    assert "Kommune 1201" in str(upload(life, "old-municipality.csv")["lines"])
+    assert "Kommune 1246" in str(upload(life, b"Number;Matrikkel\n1;1246-1/2")["lines"])
     twice = upload(life, "twice.csv")["lines"]
 
     assert [(x["line"], "på linje 2, 3" in str(x)) for x in twice] == [(2, True), (3, True)]
     assert register(life) == {}
+    upload(life, "old-municipality.csv")
+    assert {x.place.kommunenr for x in register(life).values()} == {"4601"}
 
 
 def test_several_readings_of_a_meter_give_the_latest_and_a_second_import_changes_nothing(life):
@@ -89,20 +120,31 @@ def test_several_readings_of_a_meter_give_the_latest_and_a_second_import_changes
 
 
 @pytest.mark.parametrize(
-    ("row", "reason"),
+    ("row", "as_of", "reason"),
     [
-        ("1000;Storgata 1;100;", "Uten dato"),
-        ("1000;Storgata 1;100;31.12.2024", "nyere avlesning"),
-        ("1000;Storgata 9;100;31.12.2024", "på Storgt. 1"),
+        ("1000;Storgata 1;100;31.12.2024", "", "nyere avlesning"),
+        ("1000;Storgata 9;100;31.12.2024", "&as_of=2025-01-05", "på Storgt. 1"),
     ],
 )
-def test_a_row_that_does_not_count_is_named_with_its_reason(life, row, reason):
+def test_a_row_that_does_not_count_is_named_with_its_reason(life, row, as_of, reason):
     load(life, ROW)
-    [line] = upload(life, f"Målernr;Adresse;Stand;Avlest\n{row}".encode())["lines"]
+    [line] = upload(life, f"Målernr;Adresse;Stand;Avlest\n{row}".encode(), as_of)["lines"]
 
     assert (line["line"], line["outcome"]) == (2, "ignored")
     assert reason in line["problems"][0]["message"]
     assert register(life)["1000"].reading == 500.7
+
+
+def test_an_answer_is_remembered_for_the_layout(life):
+    def read(year, query="", header="Adresse anlegg"):
+        content = f"Målernr;Adresse;{header};Stand {year}\n1;Lia 1;Lia 9;5\n".encode()
+        layout = upload(life, content, query)["layout"]
+        return register(life)["1"].place.address, [x["field"] for x in layout["questions"]]
+
+    assert read(2025) == ("Lia 1", ["address"])
+    assert read(2025, "&column=address:3") == ("Lia 9", [])
+    assert read(2026) == ("Lia 9", [])
+    assert read(2026, header="Fakturaadresse") == ("Lia 1", ["address"])
 
 
 def test_staff_find_a_meter_by_number_address_or_plot_and_on_its_property(life):
@@ -129,8 +171,6 @@ def test_a_correction_moves_a_meter_and_can_be_withdrawn(life):
     correction, _ = life.call("staff", GetMeter(number="1000")).facts
     life.town.post("/malere/1000", {"withdraw": str(correction.fact_id)})
     assert look_up(life) == "1000"
-    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
-        life.call("staff", CorrectMeter(**ROW | {"reading": "9", "read_on": "2020-01-01"}))
 
 
 def test_the_downloaded_register_keeps_its_numbers_and_can_be_imported_again(life):

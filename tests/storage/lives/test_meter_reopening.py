@@ -16,8 +16,6 @@ from services.cases.contract.operations.owners import SendOwnerLink
 from tests.storage.cases.meter_forms import swap
 from tests.storage.lives.other_cases import PLACE, days
 from tests.storage.lives.test_meter_billing import accept, billed, waiting
-from tests.storage.lives.test_meter_register import register
-from tests.storage.lives.test_meters import load
 
 
 def accepted(life, **changes):
@@ -85,20 +83,6 @@ def test_work_that_is_approved_after_reopening_is_not_called_unapproved(life):
     page = life.town.shown(f"/saker/{case.case_id}", "a")
     assert "uten at arbeidet er godkjent" not in page
     assert "Saken er avsluttet." in page
-
-
-@pytest.mark.parametrize("booked", [-2, 0])
-@pytest.mark.parametrize(("is_undone", "conflicts"), [(True, {"1000", "1001"}), (False, {"1000"})])
-def test_rows_that_billing_dated_a_day_off_are_conflicts_too(life, booked, is_undone, conflicts):
-    case, row = accepted(life), {"address": PLACE["address"], "read_on": str(days(booked))}
-    removal = row | {"number": "1000", "reading": "1234", "removed_on": row["read_on"]}
-    load(life, removal, row | {"number": "1001", "reading": "0"})
-    if is_undone:
-        undo(life, case, ReopenNotice)
-    else:
-        life.others.call(ReportMeterWork(case_id=case.case_id, old_meter_reading=123, sure=True))
-
-    assert {x.number for x in register(life).values() if x.has_conflict} == conflicts
 
 
 def test_an_owner_with_a_completion_letter_is_told_once_of_the_reopening(life):

@@ -1,91 +1,125 @@
-"""Where a meter is, and whether it is in use or in conflict. See docs/meters.md."""
+"""What the register shows for each history of a meter. See docs/meters.md."""
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
-from services.cases.meters.rules import Place, derive, repeats_reversed, why_ignored
-from tests.unit.cases.test_meter_readings import ELSEWHERE, HOME, fact
+from services.cases.meters.rules import Fact, derive
+from services.chassis.norway.same_place import Place
 
-EARLIER, DAY, LATER = (date(2026, month, 15) for month in (1, 6, 9))
-PLOT = Place("4601", "164/123", 0, 0, "Chr. Krohgs vei 5")
-READ, READ_LATER = fact("imported", 100, EARLIER), fact("imported", 700, LATER)
-FITTED, REMOVED = fact("fitted", 0, DAY), fact("removed", 600, DAY, DAY)
-MISTYPED = REMOVED._replace(place=ELSEWHERE)
+HOME, NEXT_DOOR = (Place("", "", 0, 0, address) for address in ("Lia 1", "Lia 3"))
 
 
-@pytest.mark.parametrize(
-    ("changes", "is_same"),
-    [
-        ({"address": "Christian Krohgs vei 5"}, True),
-        ({"address": "Christian Krohgs vei 5", "plot": ""}, False),
-        ({"address": "Christian Krohgs vei 7"}, False),
-        ({"address": "Christian 5"}, False),
-        ({"address": ""}, True),
-        ({"address": "", "fnr": 2}, False),
-    ],
-)
-def test_the_plot_identifies_an_abbreviated_or_missing_address(changes, is_same):
-    assert PLOT.may_be(PLOT._replace(**changes)) is is_same
+def day(number):
+    return None if number is None else date(2026, 1, 1) + timedelta(days=number)
 
 
-STATES = {
-    "removed at another house": ([READ, MISTYPED], (100, None, True)),
-    "then booked as removed": (
-        [READ, MISTYPED, fact("imported", 150, LATER, LATER)],
-        (150, LATER, False),
+def row(on, reading=None, read=None, removed=None, *, at=HOME, kind="imported"):
+    """A row of the file of day `on`."""
+    return Fact("1", "1", kind, at, reading, day(read), day(removed), day(on))
+
+
+def correction(on, **stated):
+    return row(on, kind="corrected", **stated)
+
+
+def removal(done, reading=600, at=HOME, accepted=None):
+    return row(accepted or done, reading, done, done, at=at, kind="removed")
+
+
+def fitting(done, at=HOME, accepted=None):
+    return row(accepted or done, 0, done, None, at=at, kind="fitted")
+
+
+FIRST = row(0, 500, 0)
+HISTORIES = {  # the facts in their order of recording: place, removal, reading, conflict
+    "the latest file counts": ([FIRST, row(5, at=NEXT_DOOR)], (NEXT_DOOR, None, 500, None)),
+    "an older file does not": ([row(5, removed=4), FIRST], (HOME, 4, 500, None)),
+    "billing takes a removal back": ([row(5, removed=4), row(6)], (HOME, None, None, None)),
+    "an older reading": ([row(5, 700, 5), row(6, 500, 0)], (HOME, None, 700, None)),
+    "a lower reading": ([FIRST, row(5, 50, 0)], (HOME, None, 50, None)),
+    "a reading without a date": ([FIRST, row(5, 50)], (HOME, None, 50, None)),
+    "0 is no reading": ([FIRST, row(5, 0, 5)], (HOME, None, 500, None)),
+    "a job on top": ([FIRST, removal(10)], (HOME, 10, 600, None)),
+    "not yet booked": ([FIRST, removal(10), row(23, 500, 0)], (HOME, 10, 600, None)),
+    "never booked": ([FIRST, removal(10), row(24, 500, 0)], (HOME, None, 600, "in_use")),
+    "booked at last": (
+        [FIRST, removal(10), row(24, 500, 0), row(40, 600, 10, 10)],
+        (HOME, 10, 600, None),
     ),
-    "removed at two houses, then booked": (
-        [
-            READ,
-            REMOVED,
-            fact("removed", 5, LATER, LATER, ELSEWHERE),
-            fact("imported", None, None, LATER),
-        ],
-        (600, DAY, True),
+    "booked with litres": ([removal(10), row(30, 600.7, 10, 10)], (HOME, 10, 600.7, None)),
+    "booked with another reading": ([removal(10), row(30, 60, 11, 11)], (HOME, 11, 60, "reading")),
+    "booked before the acceptance": (
+        [row(11, 60, 9, 9), removal(10, accepted=12)],
+        (HOME, 9, 600, "reading"),
     ),
-    "read after its removal": ([fact("imported", 600, DAY, DAY), READ_LATER], (700, None, True)),
-    "used again elsewhere": ([REMOVED, READ_LATER._replace(place=ELSEWHERE)], (700, None, False)),
-    "removal booked later": ([REMOVED, fact("imported", 600, LATER, LATER)], (600, LATER, False)),
-    "removal corrected": ([REMOVED, fact("corrected", 700, LATER)], (700, None, False)),
-    "fitted and removed on one day": ([FITTED, REMOVED], (600, DAY, False)),
-    "used again for one day": (
-        [fact("removed", 100, EARLIER, EARLIER), FITTED, REMOVED],
-        (600, DAY, False),
+    "booked without a final reading": ([removal(10), row(30, 500, 5, 10)], (HOME, 10, 600, None)),
+    "read after its removal": ([removal(10), row(12, 650, 12)], (HOME, None, 650, "in_use")),
+    "booked, then moved": (
+        [fitting(10), row(12), row(400, at=NEXT_DOOR)],
+        (NEXT_DOOR, None, 0, None),
     ),
-    "fitted from stock": ([fact("imported", None, place=ELSEWHERE), FITTED], (0, None, True)),
+    "used again next door": ([removal(10), row(30, at=NEXT_DOOR)], (NEXT_DOOR, None, 600, None)),
+    "a mistyped old number": ([FIRST, removal(10, at=NEXT_DOOR)], (HOME, None, 500, "place")),
+    "also after the next file": (
+        [FIRST, removal(10, at=NEXT_DOOR), row(40, 550, 40)],
+        (HOME, None, 550, "place"),
+    ),
+    "a mistyped new number": ([FIRST, fitting(10, NEXT_DOOR)], (HOME, None, 500, "place")),
+    "removed at two houses": ([removal(9), removal(10, 5, NEXT_DOOR)], (HOME, 9, 600, "place")),
+    "fitted, but booked next door": (
+        [fitting(10), row(30, at=NEXT_DOOR)],
+        (NEXT_DOOR, None, 0, "place"),
+    ),
+    "fitted again, never booked": (
+        [row(0, removed=0), fitting(10), row(30, removed=0)],
+        (HOME, 0, 0, "removed"),
+    ),
+    "accepted out of order": ([removal(10), fitting(5, accepted=12)], (HOME, 10, 600, None)),
+    "fitted and removed in a day": (
+        [row(11), removal(10, accepted=12), fitting(10, accepted=13)],
+        (HOME, 10, 600, None),
+    ),
+    "moved in a day": ([FIRST, fitting(10, NEXT_DOOR), removal(10)], (NEXT_DOOR, None, 0, None)),
+    "staff settle it": (
+        [FIRST, removal(10, at=NEXT_DOOR), correction(11), row(40, 550, 40)],
+        (HOME, None, 550, None),
+    ),
+    "a correction overrides a job": ([removal(10), correction(11)], (HOME, None, 600, None)),
+    "a job overrides a correction": (
+        [FIRST, correction(11), removal(10, accepted=12)],
+        (HOME, 10, 600, None),
+    ),
+    "billing overrides a correction": (
+        [FIRST, correction(5, at=NEXT_DOOR), row(6, 550, 6)],
+        (HOME, None, 550, "place"),
+    ),
 }
 
 
-@pytest.mark.parametrize(("facts", "state"), STATES.values(), ids=STATES)
-def test_the_facts_give_the_reading_the_removal_and_any_conflict(facts, state):
-    meter = derive(facts)
-    assert (meter.reading, meter.removed_on, meter.has_conflict) == state
+@pytest.mark.parametrize(("facts", "state"), HISTORIES.values(), ids=HISTORIES)
+def test_a_history_gives_the_state_and_any_disagreement(facts, state):
+    meter, (place, removed, *rest) = derive(facts), state
 
-
-def test_a_correction_without_a_plot_leaves_the_section():
-    section = HOME._replace(plot="164/123", snr=2)
-    assert derive([READ._replace(place=section), fact("corrected", 150, DAY)]).place == section
-
-
-def test_a_moved_meter_does_not_take_its_plot_along():
-    meter = derive([READ._replace(place=PLOT), READ_LATER])
-    assert (meter.place, why_ignored(READ_LATER, meter)) == (HOME, None)
+    assert [meter.place, meter.removed_on] == [place, day(removed)]
+    assert [meter.reading, meter.conflict] == rest
 
 
 @pytest.mark.parametrize(
-    ("row", "undone", "known", "repeats"),
+    ("kind", "stated", "shown"),
     [
-        (fact("imported", 600, None, date(2026, 6, 29)), REMOVED, [MISTYPED], True),
-        (fact("imported", 600, None, date(2026, 6, 30)), REMOVED, [], False),
-        (READ_LATER, REMOVED, [], False),
-        (fact("imported", 0, date(2026, 6, 1)), FITTED, [], True),
-        (fact("imported", 0, date(2026, 5, 31)), FITTED, [], False),
-        (READ_LATER._replace(place=ELSEWHERE), FITTED, [], False),
-        (READ_LATER, FITTED, [FITTED], False),
+        ("imported", ("", 0, "Lia 1"), ("164/123", 2, "Lia 1, H0101")),
+        ("imported", ("", 0, "Lia 3"), ("", 0, "Lia 3")),
+        ("corrected", ("", 0, "Lia 1"), ("164/123", 2, "Lia 1")),
+        ("corrected", ("164/123", 0, ""), ("164/123", 0, "Lia 1, H0101")),
     ],
 )
-def test_a_row_repeats_an_undone_job_at_its_place_within_14_days(row, undone, known, repeats):
-    assert repeats_reversed(row, undone, known) is repeats
+def test_only_a_correction_or_a_move_removes_a_flat_or_a_section(kind, stated, shown):
+    before, given, after = (
+        Place("", plot, 0, snr, address)
+        for plot, snr, address in (("164/123", 2, "Lia 1, H0101"), stated, shown)
+    )
+
+    assert derive([row(0, at=before), row(1, at=given, kind=kind)]).place == after

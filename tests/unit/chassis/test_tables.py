@@ -95,11 +95,15 @@ def test_ambiguous_row_is_refused_with_its_line_number(rows: str, why: str) -> N
     assert refusal(f"Navn;Nr\n{rows}".encode()).facts == {"why": why, "line": 2}
 
 
-def test_a_file_that_is_cut_off_in_its_last_row_is_refused() -> None:
-    text = "Navn;Stand;Dato\nKari;1200;1.1.2025\nPer;12"
+@pytest.mark.parametrize(
+    ("rows", "may_be_cut"),
+    [("Per;12", True), ("Per;12\n", False), ("Ola;5\nPer;12", False), ("Slutt", False)],
+)
+def test_a_last_row_that_alone_is_short_is_read_with_a_warning(rows: str, may_be_cut) -> None:
+    table = read_rows(f"Navn;Stand;Dato\nKari;1200;1.1.2025\n{rows}".encode())
 
-    assert refusal(text.encode()).facts == {"why": "cut", "line": 3}
-    assert list(read_rows(f"{text}\n".encode()))[2] == ["Per", "12"]
+    assert table.may_be_cut is may_be_cut
+    assert list(table)[2:] == [row.split(";") for row in rows.splitlines()]
 
 
 def test_workbook_cells_of_each_type() -> None:
@@ -133,12 +137,6 @@ def test_a_workbook_that_would_fill_the_memory_is_refused() -> None:
 
 def test_a_truncated_workbook_is_refused() -> None:
     assert refusal(workbook({"Ark": TABLE})[:900]).facts["why"] == "workbook"
-
-
-@pytest.mark.parametrize("rows", ["Ola;5\nPer;12", "Ola;5\nPer;12;2.1.2025", "Slutt"])
-def test_short_rows_and_a_footer_are_no_sign_of_a_cut(rows: str) -> None:
-    table = read_rows(f"Navn;Stand;Dato\nKari;1200;1.1.2025\n{rows}".encode())
-    assert list(table)[2:] == [row.split(";") for row in rows.splitlines()]
 
 
 def test_a_row_of_values_is_not_the_header_although_it_has_more_text() -> None:

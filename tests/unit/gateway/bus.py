@@ -12,6 +12,11 @@ from gateway.settings import Portal
 from services.chassis import clock
 from services.chassis.messages import Actor, Envelope, Event, Nothing, Request
 from services.identity.contract.operations.api_keys import CheckApiKey
+from services.identity.contract.operations.import_layouts import (
+    ChosenColumns,
+    GetChosenColumns,
+    SetChosenColumns,
+)
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.operations.trail import RecordExport
 from services.identity.contract.types.api_keys import KeyScope
@@ -39,6 +44,8 @@ class Bus:
         self._answers: dict[type, Any] = {CheckSession: self._check, CheckApiKey: self._check_key}
         self._answers |= page_replies(self._reply)
         self.answer(RecordExport, Nothing())
+        self.answer(GetChosenColumns, ChosenColumns())
+        self.answer(SetChosenColumns, Nothing())
         self.choices: list[ActingChoice] = []
         self._sessions: dict[str, tuple[Portal, Actor]] = {}
         self._keys: dict[str, tuple[Actor, frozenset[KeyScope]]] = {}

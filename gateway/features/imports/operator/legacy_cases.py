@@ -63,8 +63,11 @@ async def stage_upload(request: Request, caller: Administrator) -> Response:
     shown: dict[str, Any]
     try:
         keyed = with_idempotency_key(caller, form)
-        staged = await stage_file(keyed, content, options_of(form), replaces=replaces)
+        options = options_of(form)
+        staged = await stage_file(keyed, content, options, replaces=replaces, asks_first=True)
         shown = {"staged": staged, "layout": staged.layout, "replaces": staged.upload}
+        if staged.layout.questions:
+            shown |= {"staged": None, "replaces": replaces}
     except FAILURES as failure:
         problem = problem_for(caller, failure)
         layout = problem.facts.get("layout")

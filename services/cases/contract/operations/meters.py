@@ -45,7 +45,7 @@ Reading = Annotated[float, Field(ge=0, le=9_999_999)]
 
 
 class ImportMeters(Command[ImportedMeters]):
-    """Add or update meters by number. An older reading never replaces a newer one."""
+    """Add a snapshot of billing's meters. An older reading never replaces a newer one."""
 
     access = MANAGERS
     seconds: ClassVar[float] = 30.0
@@ -57,6 +57,8 @@ class ImportMeters(Command[ImportedMeters]):
     dry_run: bool = True
     decimal_mark: DecimalMark | None = None
     """That of the whole file. By default these rows decide."""
+    as_of: Day | None = None
+    """The day on which billing exported the rows; by default today."""
 
 
 class ListMeters(Query[MeterPage]):
@@ -92,7 +94,7 @@ class GetMeter(Query[MeterHistory]):
 
 
 class CorrectMeter(Command[MeterHistory]):
-    """Add one row, written as in an import file. Raises InvalidRequest if it would not count."""
+    """Say where a meter is and whether it is in use, as a row does. Raises InvalidRequest."""
 
     access = EDITORS
 

@@ -46,6 +46,7 @@ LegacyFault = Literal[
     "property_invalid",
     "property_ambiguous",
     "kommunenr_invalid",
+    "kommunenr_unserved",
     "national_id",
     "repeated",
     "number_taken",

@@ -11,47 +11,44 @@ from services.chassis.messages.tables import ColumnSpec
 from services.chassis.norway import Property
 
 MeterOutcome = Literal["new", "changed", "unchanged", "earlier", "ignored", "refused"]
-"""`earlier`: the file has a later row for the meter. `ignored`: the register knows better."""
+"""`earlier`: the file has a later row for the meter. `ignored`: the register has newer facts."""
 MeterFactKind = Literal[
     "imported", "disputed", "corrected", "disputed_correction", "fitted", "removed"
 ]
 """The source of a fact: a row of a file, a member of staff, or the two halves of a swap.
 
-A disputed row or correction repeats a job which has since been undone or corrected.
+The two disputed kinds are deprecated, and no longer returned.
+"""
+MeterConflict = Literal["place", "in_use", "removed", "reading", "unknown"]
+"""How billing disagrees with a job or a correction: it has the meter at another `place`, still
+`in_use`, already `removed`, with another final `reading`, or the removed meter is `unknown`.
 """
 MeterWorkField = Literal[
     "old_meter_number", "old_meter_reading", "new_meter_number", "new_meter_reading", "done_on"
 ]
 _NOT_IN_KEY, _NONZERO = re.compile("[^0-9A-Za-z]"), re.compile("[1-9]")
+IN_USE = (
+    *("aktiv", "active", "ibruk", "idrift", "inuse", "montert", "installert"),
+    *("ja", "j", "yes", "y", "x", "true", "sann", "1"),
+)
+_NOT_IN_USE = (
+    *("nedtatt", "demontert", "fjernet", "utgatt", "byttet", "kassert", "opphort", "avsluttet"),
+    *("inaktiv", "ikkeaktiv", "ikkeibruk", "passiv", "lager", "palager", "inactive", "removed"),
+    *("nei", "n", "no", "false", "usann", "0"),
+)
 METER_COLUMNS = ColumnSpec(
     headers={
         "number": [
             *("malernummer", "malernr", "malarnummer", "malarnr", "vannmalernummer", "vannmalernr"),
-            *(
-                "maalernummer",
-                "maalernr",
-                "serienummer",
-                "serienr",
-                "meternumber",
-                "serialnumber",
-                "maler",
-                "number",
-            ),
+            *("maalernummer", "maalernr", "serienummer", "serienr", "meternumber", "serialnumber"),
+            *("maler", "number"),
         ],
         "address": [
-            "anleggsadresse",
-            "eiendomsadresse",
-            "leveringsadresse",
-            "installasjonsadresse",
-            "maleradresse",
-            "malested",
-            "gateadresse",
-            "adresse",
-            "address",
-            "gatenavn",
-            *("veinavn", "vegnavn", "gate", "vei", "veg"),
+            *("anleggsadresse", "eiendomsadresse", "eiendommensadresse", "leveringsadresse"),
+            *("installasjonsadresse", "maleradresse", "malested", "gateadresse", "adresse"),
+            *("address", "gatenavn", "veinavn", "vegnavn", "gate", "vei", "veg"),
         ],
-        "house": ["husnummer", "husnr", "gatenr"],
+        "house": ["husnummer", "husnr", "gatenr", "hnr"],
         "letter": ["husbokstav", "bokstav"],
         "flat": [
             *("bolignummer", "bolignr", "bruksenhetsnummer", "bruksenhetsnr", "bruksenhet"),
@@ -59,17 +56,8 @@ METER_COLUMNS = ColumnSpec(
         ],
         "kommunenr": ["kommunenummer", "kommunenr", "knr"],
         "gnr": [
-            "gardsnummer",
-            "gardsnr",
-            "gnr",
-            "gnrbnr",
-            "gbnr",
-            "matrikkel",
-            "matrikkelnr",
-            "matrikkelnummer",
-            "gnrbnrfnr",
-            "gnrbnrfnrsnr",
-            "eiendom",
+            *("gardsnummer", "gardsnr", "gnr", "gnrbnr", "gbnr", "matrikkel", "matrikkelnr"),
+            *("matrikkelnummer", "gnrbnrfnr", "gnrbnrfnrsnr", "eiendom"),
         ],
         "bnr": ["bruksnummer", "bruksnr", "bnr"],
         "fnr": ["festenummer", "festenr", "fnr"],
@@ -82,37 +70,24 @@ METER_COLUMNS = ColumnSpec(
         ],
         "unit": ["maleenhet", "enhet", "unit"],
         "read_on": [
-            "nydato",
-            "avlesningsdato",
-            "avlesingsdato",
-            "avlestdato",
-            "sisteavlesningsdato",
-            "sisteavlestdato",
-            "sistavlest",
-            "avlest",
-            "avlesen",
-            "readon",
-            "readingdate",
+            *("nydato", "avlesningsdato", "avlesingsdato", "avlestdato", "sisteavlesningsdato"),
+            *("sisteavlestdato", "sistavlest", "avlest", "avlesen", "readon", "readingdate"),
             "dato",
         ],
         "removed_on": [
-            "nedtattdato",
-            "nedtatt",
-            "nedtaksdato",
-            "utgattdato",
-            "utgatt",
-            "demontertdato",
-            "demontert",
-            "fjernetdato",
-            "fjernet",
-            "removedon",
+            *("nedtattdato", "nedtatt", "nedtaksdato", "utgattdato", "utgatt", "demontertdato"),
+            *("demontert", "fjernetdato", "fjernet", "removedon"),
         ],
         "status": ["malerstatus", "malarstatus", "status", "aktiv", "ibruk"],
     },
     required=["number"],
-)
-
-
+    contents={
+        "number": "serial_number", "address": "address", "house": "house", "letter": "letter",
+        "flat": "flat", "kommunenr": "kommunenr", "gnr": "plot", "bnr": "integer", "fnr": "integer",
+        "snr": "integer", "reading": "reading", "read_on": "date", "removed_on": "date_or_yes",
+    },
+    words={"status": [*IN_USE, *_NOT_IN_USE]},
+)  # fmt: skip
 OTHER_UNIT = re.compile(
     r"(?<![^\W\d])(?:h?l|ltr?|(?:hekto)?lit(?:er|re)s?|dm\^?[3³]|[kmg]wh|gal(?:lons?)?)\b",
     re.IGNORECASE,
@@ -180,7 +155,8 @@ class MeterView(Message):
     read_on: date | None
     removed_on: date | None
     has_conflict: bool
-    """Whether a case has reported it at another place, or it was read after its removal."""
+    conflict: MeterConflict | None = None
+    """Why it is listed for staff, if `has_conflict`."""
 
 
 class MeterPage(Message):
@@ -196,6 +172,7 @@ class MeterFactView(Message):
     fact_id: int
     kind: MeterFactKind
     recorded_on: date
+    """For an imported row, the date of its file."""
     place: MeterPlace
     reading: float | None
     read_on: date | None

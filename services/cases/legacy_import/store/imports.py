@@ -21,9 +21,8 @@ from services.cases.model import (
     LegacyImportJob,
     LegacyValueMapping,
     StagedCase,
-    ZoneArea,
 )
-from services.cases.store import case_types
+from services.cases.store import case_types, zones
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
 
@@ -157,17 +156,11 @@ def write_back(session: Session, rows: Sequence[StagedCase]) -> None:
 
 
 def get_vocabulary(session: Session, utility: str, at: datetime) -> Vocabulary:
-    """Return the utility's mapping of legacy type and status names.
-
-    If its zones cover exactly one municipality, that is the default for all its cases.
-    """
+    """Return the utility's mapping of legacy type and status names, and its municipalities."""
     rows = session.execute(select(LegacyValueMapping).filter_by(utility=utility)).scalars()
     explained = {(row.column, row.written): row.means for row in rows}
-    places = session.scalars(
-        select(ZoneArea.kommunenr).where(ZoneArea.utility == utility).distinct().limit(2)
-    ).all()
     types = case_types.list_newest(session, utility, at)
-    return vocabulary(types, explained, places[0] if len(places) == 1 else "")
+    return vocabulary(types, explained, zones.list_municipalities(session, utility))
 
 
 def explain(session: Session, utility: str, column: str, written: str, means: str) -> None:

@@ -55,7 +55,7 @@ def _erase_prefilled(session: Session, person_id: str) -> None:
     for draft in session.scalars(own.with_for_update(of=Case)).all():
         draft.form = without_person(draft.form, draft)
         case_type = case_types.get(session, draft.type, draft.type_version)
-        draft.answers_text = case_type.free_text(draft.form)
+        draft.index_answers(case_type.free_text(draft.form))
         for change in drafts.list_changes(session, draft.id):
             change.before = without_person(change.before, draft)
     session.flush()

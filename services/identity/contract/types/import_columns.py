@@ -21,6 +21,7 @@ FIRM_COLUMNS = ColumnSpec(
     },
     required=["orgnr", "name", "municipality", "phone", "post", "professions"],
     with_fallback=["phone"],
+    contents={"orgnr": "orgnr", "phone": "phone", "post": "email"},
 )
 USER_COLUMNS = ColumnSpec(
     headers={
@@ -31,4 +32,5 @@ USER_COLUMNS = ColumnSpec(
         "language": ["sprak", "malform", "language"],
     },
     required=["email", "name", "orgnr", "roles"],
+    contents={"email": "email", "orgnr": "orgnr"},
 )

@@ -27,7 +27,7 @@ from services.cases.contract.operations.meters import (
 from services.cases.domain.deadlines import local_day
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.meter_forms import day, swap
-from tests.storage.cases.meters.test_register import OTHER_ADMINISTRATOR, ROW, UNAPPROVED, load
+from tests.storage.cases.meters.test_register import OTHER_ADMINISTRATOR, UNAPPROVED, load
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     BERGEN,
@@ -164,15 +164,6 @@ def test_an_undone_job_affects_no_other_job_or_utility(driver):
 
     assert driver.request(ListMeters(conflicts=True), OTHER_STAFF).items == []
     assert (driver.look(other, CASEWORKER).meter_work.has_line, waiting(driver)) == (True, {})
-
-
-def test_only_rows_that_agree_with_an_undone_job_are_conflicts_until_it_is_accepted(driver):
-    case = accepted(driver, "1000", "1001")
-    load(driver, ROW | {"read_on": day(-1)}, ROW | {"number": "1001", "read_on": day(0)})
-    reopen(driver, case)
-    assert conflicts(driver) == ["1001"]
-    driver.request(AcceptNotice(case_id=case.case_id, sure=True), CASEWORKER)
-    assert conflicts(driver) == []
 
 
 def test_a_doubtful_correction_by_staff_is_billed_once_they_confirm_it(driver):

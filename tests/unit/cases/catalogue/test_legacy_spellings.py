@@ -11,7 +11,7 @@ from services.cases.catalogue.legacy_words import columns_of
 from services.cases.contract.types.legacy_cases import LegacyColumn
 from services.cases.domain.legacy_rows import LegacyCase, Vocabulary, read_row
 
-WORDS = Vocabulary({"rorm": "RORM"}, {"avslått": "refused"}, {"RORM": {"refused"}}, "4601")
+WORDS = Vocabulary({"rorm": "RORM"}, {"avslått": "refused"}, {"RORM": {"refused"}}, ["4601"])
 ROW: dict[LegacyColumn, str] = {
     "type": "RORM",
     "status": "Avslått",
@@ -67,7 +67,8 @@ def test_unclear_dates_are_not_guessed(written: str) -> None:
     ],
 )
 def test_property_numbers(cells: dict[str, str], key: str) -> None:
-    case, _ = read(WORDS, **cells)
+    named = key.partition("-")[0]
+    case, _ = read(replace(WORDS, municipalities=[named]), **cells)
     assert case is not None
     assert case.place is not None
     assert case.place.key == key
@@ -76,7 +77,7 @@ def test_property_numbers(cells: dict[str, str], key: str) -> None:
 @pytest.mark.parametrize(
     ("cells", "problem"),
     [
-        ({"gnr": "1103/164/123"}, "gnr property_ambiguous"),
+        ({"gnr": "1103/164/123"}, "kommunenr kommunenr_unserved"),
         ({"gnr": "164/123", "bnr": "124"}, "gnr property_ambiguous"),
         ({"gnr": "164/123, 164/124"}, "gnr property_invalid"),
         ({"gnr": "2026-07-12"}, "gnr property_invalid"),
@@ -88,7 +89,7 @@ def test_unclear_property_numbers_are_not_guessed(cells: dict[str, str], problem
 
 
 def test_a_utility_with_several_municipalities_needs_the_number() -> None:
-    several = replace(WORDS, kommunenr="")
+    several = replace(WORDS, municipalities=["4601", "4602"])
     assert read(several, kommunenr="Fjordby") == (None, ["kommunenr kommunenr_invalid"])
 
 
@@ -108,11 +109,11 @@ def test_the_most_exact_header_wins() -> None:
 
 @pytest.mark.parametrize("written", ["gnr 164 bnr 123 og bnr 124", "4601-164/123/1/2/3"])
 def test_a_property_with_too_many_numbers_is_not_guessed(written):
-    assert read(gnr=written) == (None, ["gnr property_ambiguous"])
+    assert read(gnr=written) == (None, ["gnr property_invalid"])
 
 
 def test_a_first_number_that_may_be_the_municipality_is_not_guessed():
-    assert read(replace(WORDS, kommunenr="0301"), gnr="301/164/123") == (
+    assert read(replace(WORDS, municipalities=["0301"]), gnr="301/164/123") == (
         None,
         ["gnr property_ambiguous"],
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -27,7 +28,7 @@ ROW: dict[LegacyColumn, str] = {
 def words() -> Vocabulary:
     explained = {("type", "sanitærsøknad"): "SAN", ("status", "i bero"): "in_progress"}
     explained |= {("type", "graving"): "NO-LONGER-OFFERED"}
-    return vocabulary([CaseType(source) for source in read_types()], explained, "4601")
+    return vocabulary([CaseType(source) for source in read_types()], explained, ["4601"])
 
 
 def understood(words: Vocabulary, **fields: str) -> LegacyCase:
@@ -70,7 +71,7 @@ def test_mapped_values_are_recognised(words: Vocabulary) -> None:
 def test_a_property_in_one_column_or_in_several(
     words: Vocabulary, said: dict[str, str], key: str
 ) -> None:
-    place = understood(words, **said).place
+    place = understood(replace(words, municipalities=[key[:4]]), **said).place
     assert place is not None
     assert place.key == key
 
@@ -110,7 +111,7 @@ def test_a_case_that_has_ended_may_lack_firm_and_property(words: Vocabulary) -> 
 
 def test_status_has_only_the_meaning_it_was_mapped_to() -> None:
     explained = {("status", "i bero"): "in_progress", ("status", "arkiv"): "closed"}
-    known = vocabulary([], explained, "4601").statuses
+    known = vocabulary([], explained, ["4601"]).statuses
     assert (known["i bero"], known["arkiv"]) == ("in_progress", "closed")
 
 

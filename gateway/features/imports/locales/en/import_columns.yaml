@@ -10,6 +10,12 @@ columns:
   header_line: Header row
   try_again: Preview with these settings
   read_again: Reload with these settings
+  may_be_cut: The last line has fewer cells than the others, so the file may be cut off. Check that the line is whole before you import.
+  remembered: Chosen at the last import.
+  is_it: Should this column be read as “{field}”?
+  which: Which column should be read as “{field}”?
+  questions_lead: We are unsure about some columns. Your answers are remembered for files with the same headers.
+  questions: Answer this first
 refusal_why:
   UnreadableFile: &causes
     columns: "No column was found for: {names}. Choose a column, or correct the header in the file."
@@ -19,7 +25,6 @@ refusal_why:
     empty: "The file has no rows to read."
     quotes: "A quotation mark on line {line} is not closed. Correct it, or save the file as .xlsx."
     cells: "Line {line} has more cells than the header. Put quotation marks around text that contains the separator, or give the column a header."
-    cut: "The file ends in the middle of line {line} and may be cut off. Export it again, or complete or remove the line."
     workbook: "The file is damaged or is not a workbook. Open it and save it again as .xlsx or CSV."
     password: "The workbook is protected by a password. Save a copy without one."
     too_large: "The workbook is too large. Delete sheets and cells that are not part of the table, or save it as CSV."

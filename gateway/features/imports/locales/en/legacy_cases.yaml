@@ -62,6 +62,7 @@ legacy:
     property_invalid: is not a valid cadastral number
     property_ambiguous: can mean two different properties. Write it as 4601-164/123, and check the other columns
     kommunenr_invalid: is not a four-digit municipality number
+    kommunenr_unserved: is not a municipality in your zones. After a merger, the gnr. may be new too
     shortened: is too long and will be shortened
     national_id: contains a national identity number
     repeated: appears twice in the file with different content

@@ -10,6 +10,12 @@ columns:
   header_line: "Linje med overskrifter"
   try_again: "Prøv med disse valgene"
   read_again: "Les på nytt med disse valgene"
+  may_be_cut: Siste linje har færre celler enn de andre, så filen kan være avkuttet. Sjekk at linjen er hel før du importerer.
+  remembered: Valgt ved forrige import.
+  is_it: Skal denne kolonnen leses som «{field}»?
+  which: Hvilken kolonne skal leses som «{field}»?
+  questions_lead: Vi er usikre på noen kolonner. Svarene blir husket for filer med de samme overskriftene.
+  questions: Svar på dette først
 refusal_why:
   UnreadableFile: &causes
     columns: "Vi finner ingen kolonne for: {names}. Velg kolonne, eller rett overskriften i filen."
@@ -19,7 +25,6 @@ refusal_why:
     empty: "Filen har ingen rader å lese."
     quotes: "Et anførselstegn på linje {line} blir ikke lukket. Rett det, eller lagre filen som .xlsx."
     cells: "Linje {line} har flere celler enn overskriften. Sett anførselstegn rundt tekst som inneholder skilletegnet, eller gi kolonnen en overskrift."
-    cut: "Filen slutter midt i linje {line}, og kan være avkuttet. Eksporter den på nytt, eller fullfør eller fjern linjen."
     workbook: "Filen er skadet eller er ikke et regneark. Åpne den og lagre den på nytt som .xlsx eller CSV."
     password: "Regnearket er beskyttet med passord. Lagre en kopi uten passord."
     too_large: "Regnearket er for stort. Slett ark og celler som ikke hører til tabellen, eller lagre det som CSV."

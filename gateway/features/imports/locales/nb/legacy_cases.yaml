@@ -62,6 +62,7 @@ legacy:
     property_invalid: er ikke et gyldig gårds- og bruksnummer
     property_ambiguous: kan bety to ulike eiendommer. Skriv som 4601-164/123, og sjekk de andre kolonnene
     kommunenr_invalid: er ikke et kommunenummer på fire siffer
+    kommunenr_unserved: er ikke en kommune i sonene deres. Etter en sammenslåing kan også gårdsnummeret være nytt
     shortened: er for lang og blir forkortet
     national_id: inneholder et fødselsnummer
     repeated: står to ganger i filen, med ulikt innhold

@@ -10,6 +10,12 @@ columns:
   header_line: "Linje med overskrifter"
   try_again: "Prøv med desse vala"
   read_again: "Les på nytt med desse vala"
+  may_be_cut: Siste linje har færre celler enn dei andre, så fila kan vere avkutta. Sjekk at linja er heil før du importerer.
+  remembered: Vald ved førre import.
+  is_it: Skal denne kolonnen lesast som «{field}»?
+  which: Kva kolonne skal lesast som «{field}»?
+  questions_lead: Vi er usikre på nokre kolonnar. Svara blir hugsa for filer med dei same overskriftene.
+  questions: Svar på dette først
 refusal_why:
   UnreadableFile: &causes
     columns: "Vi finn ingen kolonne for: {names}. Vel kolonne, eller rett overskrifta i fila."
@@ -19,7 +25,6 @@ refusal_why:
     empty: "Fila har ingen rader å lese."
     quotes: "Eit hermeteikn på linje {line} blir ikkje lukka. Rett det, eller lagre fila som .xlsx."
     cells: "Linje {line} har fleire celler enn overskrifta. Set hermeteikn rundt tekst som inneheld skiljeteiknet, eller gi kolonnen ei overskrift."
-    cut: "Fila sluttar midt i linje {line}, og kan vere avkorta. Eksporter henne på nytt, eller fullfør eller fjern linja."
     workbook: "Fila er skadd eller er ikkje eit rekneark. Opne henne og lagre på nytt som .xlsx eller CSV."
     password: "Reknearket er verna med passord. Lagre ein kopi utan passord."
     too_large: "Reknearket er for stort. Slett ark og celler som ikkje høyrer til tabellen, eller lagre det som CSV."

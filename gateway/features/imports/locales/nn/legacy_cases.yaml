@@ -62,6 +62,7 @@ legacy:
     property_invalid: er ikkje eit gyldig gards- og bruksnummer
     property_ambiguous: kan tyde to ulike eigedomar. Skriv som 4601-164/123, og sjekk dei andre kolonnane
     kommunenr_invalid: er ikkje eit kommunenummer på fire siffer
+    kommunenr_unserved: er ikkje ein kommune i sonene dykkar. Etter ei samanslåing kan òg gardsnummeret vere nytt
     shortened: er for lang og blir korta ned
     national_id: inneheld eit fødselsnummer
     repeated: står to gonger i fila, med ulikt innhald

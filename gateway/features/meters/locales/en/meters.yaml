@@ -4,6 +4,8 @@ meters:
   in_register: "Meters in use in the register: {number}."
   import: Import meters
   how: One row for each meter, with its number and its address or gnr. and bnr. Meters that are not in the file remain.
+  as_of: Date of the export
+  as_of_help: Empty means today. An older file does not override a newer one.
   unexported: "New lines for billing: {number}"
   once: Each swap goes into one file. The file can be downloaded again.
   export: Create a file
@@ -22,19 +24,21 @@ meters:
   in_use: In use
   removed: Removed {day}
   conflict: Conflicting entries
-  conflict_help: A case and an import disagree about the place or the reading, or the meter was read after its removal. Correct a wrong case on the case, and delete a wrong row here. Otherwise save the right place or removal with today's date.
+  conflict_help: "Fix the error where it is: on the case, or in the billing system before the next import. You can also save the right place and removal as a correction, which takes the meter off the list."
   history: History
   recorded: Recorded
   source: Case or action
   withdraw: Delete this entry
   withdraw_for_good: Yes, delete permanently
   correct: Correct the meter
-  correct_help: The entry with the latest date counts. Without a date, you do not override what a case has reported. Correct the billing system too, or the fault returns with the next reading.
+  correct_help: A correction counts until billing sends a changed row, so correct it there too.
   cadastral_number: Cadastral number
   seen_on: Read or seen in use on
   save_correction: Save the correction
   first_only: The list has only the first {number} rows. Correct them, and try again.
-  waiting: Finished jobs that wait for you
+  waiting: To check
+  problem: What to check
+  subject: Case or meter
   missing: Missing
   not_exported: Not in any file
   repeats: The same meter as in {number}
@@ -57,11 +61,15 @@ meters:
   correct_work_help: If the job has a line for billing, it is reversed and replaced. Any completion letter is written again.
   save_work: Save
   dismiss: Not for billing
+  disagreement:
+    place: A case or a correction has the meter at another place than the register.
+    in_use: The meter is reported as removed, but billing has it in use.
+    removed: The meter is reported as in use, but billing has it as removed.
+    reading: The case and billing have different final readings.
+    unknown: A case has removed a meter that the register does not know. The number may be wrong.
   fact:
     imported: Imported
     corrected: Corrected
-    disputed: Import that repeats an undone job
-    disputed_correction: Correction that rests on an undone job
     fitted: Reported as fitted
     removed: Reported as removed
   work:
@@ -131,11 +139,10 @@ field:
   meter_unit_unknown: "\"{value}\" is not cubic metres. Convert the reading, or leave the column out if it is not about the reading."
   meter_reading_zero: The register has another reading, so 0 counts as not read.
   meter_exists: The register already has a meter at this address. If {value} replaces it, report a swap.
-  meter_correction_outweighed: Give the date of the removal or of a later reading, delete the wrong row in the history, or correct the case that reported the meter.
   meter_reading_negative: A reading cannot be negative.
   meter_house_missing: The address has no clear house number. Correct it, or give gnr. and bnr.
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
-  meter_municipality: Municipality {number} is not in the area of the utility. Is it a former number?
+  meter_municipality: Municipality {number} is not in your zones. After a merger, the gnr. may be new too.
   meter_date_ahead: The date is in the future.
   meter_status_unknown: "\"{value}\" does not say that the meter is in use. Give its date of removal, or leave the column out."
   meter_numbers_several: The cell has several numbers. Give each meter a row.
@@ -144,11 +151,10 @@ field:
   meter_date_early: The date is long before the case came in. Check the year.
   meter_removed_before_read: The meter was read more than a year after it was removed.
   meter_twice: The same meter is at different places, on lines {lines}.
-  meter_was_removed: The meter was removed on {day}. Only a later reading puts it back in use.
-  meter_used_later: The meter has been read or fitted since this date.
+  meter_was_removed: A case, a correction or a newer file says that the meter was removed on {day}.
+  meter_used_later: A case, a correction or a newer file says that the meter is in use.
   meter_moved_later: A correction or a later entry has the meter at {place}.
   meter_read_later: The register has a corrected or later reading, or the final reading of a case.
-  meter_reading_undated: The register has a corrected reading, a case's reading or a higher one. Without a date, this one does not replace it.
   meter_number_rounded: The spreadsheet has rounded the number. Format the column as text, and export it again.
   meter_number_invalid: Enter a meter number with digits, at most 40 characters.
   meter_place_missing: Enter an address, or both gnr. and bnr. as numbers.

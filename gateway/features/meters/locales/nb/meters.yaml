@@ -4,6 +4,8 @@ meters:
   in_register: "Målere i bruk i registeret: {number}."
   import: Importer målere
   how: Én rad for hver måler, med nummer og adresse eller gnr. og bnr. Målere som ikke står i filen, blir stående.
+  as_of: Dato for uttrekket
+  as_of_help: Tomt felt betyr i dag. En eldre fil overstyrer ikke en nyere.
   unexported: "Nye linjer til fakturering: {number}"
   once: Hvert bytte kommer i én fil. Filen kan lastes ned på nytt.
   export: Lag fil
@@ -22,19 +24,21 @@ meters:
   in_use: I bruk
   removed: Nedtatt {day}
   conflict: Motstridende opplysninger
-  conflict_help: En sak og en import er uenige om stedet eller standen, eller måleren er avlest etter at den ble tatt ned. Rett en feil sak i saken, og slett en feil rad her. Ellers lagrer du riktig sted eller nedtak med dagens dato.
+  conflict_help: "Rett der feilen er: i saken, eller i fakturasystemet før neste import. Du kan også lagre riktig sted og nedtak under «Rett måleren». Da går måleren av listen."
   history: Historikk
   recorded: Registrert
   source: Sak eller handling
   withdraw: Slett opplysningen
   withdraw_for_good: Ja, slett for godt
   correct: Rett måleren
-  correct_help: Opplysningen med nyest dato gjelder. Uten dato overstyrer du ikke det en sak har meldt. Rett også i fakturasystemet, ellers kommer feilen tilbake med neste avlesning.
+  correct_help: Rettelsen gjelder til fakturasystemet sender en endret rad. Rett derfor også der.
   cadastral_number: Matrikkelnummer
   seen_on: Avlest eller sett i bruk
   save_correction: Lagre rettelsen
   first_only: Listen viser bare de første {number} radene. Rett dem, og prøv igjen.
-  waiting: Ferdige jobber som venter på dere
+  waiting: Til kontroll
+  problem: Hva som må sjekkes
+  subject: Sak eller måler
   missing: Mangler
   not_exported: Er ikke med i noen fil
   repeats: Samme måler som i {number}
@@ -57,11 +61,15 @@ meters:
   correct_work_help: Har jobben fått en linje til fakturering, blir den angret og erstattet. Har saken et ferdigbrev, blir det skrevet på nytt.
   save_work: Lagre
   dismiss: Skal ikke til fakturering
+  disagreement:
+    place: En sak eller rettelse har måleren på et annet sted enn registeret.
+    in_use: Måleren er meldt nedtatt, men fakturasystemet har den i bruk.
+    removed: Måleren er meldt i bruk, men fakturasystemet har den som nedtatt.
+    reading: Saken og fakturasystemet har ulik sluttstand.
+    unknown: En sak har tatt ned en måler som registeret ikke kjenner. Nummeret kan være feil.
   fact:
     imported: Importert
     corrected: Rettet
-    disputed: Import som gjentar en angret jobb
-    disputed_correction: Retting som bygger på en angret jobb
     fitted: Meldt montert
     removed: Meldt nedtatt
   work:
@@ -131,11 +139,10 @@ field:
   meter_unit_unknown: «{value}» er ikke kubikkmeter. Regn om standen, eller velg bort kolonnen hvis den ikke gjelder standen.
   meter_reading_zero: Registeret har en annen stand, så 0 regnes som ikke avlest.
   meter_exists: Registeret har allerede en måler på denne adressen. Hvis {value} erstatter den, meld det som et bytte.
-  meter_correction_outweighed: Oppgi datoen for nedtaket eller en senere avlesning, slett den gale raden i historikken, eller rett saken som meldte måleren.
   meter_reading_negative: Standen kan ikke være negativ.
   meter_house_missing: Adressen har ikke et entydig husnummer. Rett den, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
-  meter_municipality: Kommune {number} er ikke i vannverkets område. Er det et gammelt kommunenummer?
+  meter_municipality: Kommune {number} er ikke i sonene deres. Etter en sammenslåing kan også gårdsnummeret være nytt.
   meter_date_ahead: Datoen er fram i tid.
   meter_status_unknown: «{value}» sier ikke at måleren er i bruk. Oppgi når den ble tatt ned, eller velg bort kolonnen.
   meter_numbers_several: Cellen har flere numre. Gi hver måler sin rad.
@@ -144,11 +151,10 @@ field:
   meter_date_early: Datoen er lenge før saken kom inn. Sjekk årstallet.
   meter_removed_before_read: Måleren er avlest over et år etter at den ble tatt ned.
   meter_twice: Samme måler står på ulike steder, på linje {lines}.
-  meter_was_removed: Måleren ble tatt ned {day}. Bare en senere avlesning tar den i bruk igjen.
-  meter_used_later: Måleren er avlest eller montert etter denne datoen.
+  meter_was_removed: En sak, en rettelse eller en nyere fil sier at måleren ble tatt ned {day}.
+  meter_used_later: En sak, en rettelse eller en nyere fil sier at måleren er i bruk.
   meter_moved_later: En rettelse eller en nyere opplysning har måleren på {place}.
   meter_read_later: Registeret har en rettet eller nyere avlesning, eller sluttstanden fra en sak.
-  meter_reading_undated: Registeret har en rettet stand, standen fra en sak eller en høyere avlesning. Uten dato går ikke denne foran.
   meter_number_rounded: Regnearket har rundet av nummeret. Formater kolonnen som tekst, og hent den ut på nytt.
   meter_number_invalid: Skriv et målernummer med siffer, høyst 40 tegn.
   meter_place_missing: Skriv en adresse, eller både gnr. og bnr. som tall.

@@ -4,6 +4,8 @@ meters:
   in_register: "Målarar i bruk i registeret: {number}."
   import: Importer målarar
   how: Éi rad for kvar målar, med nummer og adresse eller gnr. og bnr. Målarar som ikkje står i fila, blir ståande.
+  as_of: Dato for uttrekket
+  as_of_help: Tomt felt tyder i dag. Ei eldre fil overstyrer ikkje ei nyare.
   unexported: "Nye linjer til fakturering: {number}"
   once: Kvart byte kjem i éi fil. Fila kan lastast ned på nytt.
   export: Lag fil
@@ -22,19 +24,21 @@ meters:
   in_use: I bruk
   removed: Nedteken {day}
   conflict: Motstridande opplysningar
-  conflict_help: Ei sak og ein import er usamde om staden eller standen, eller målaren er lesen av etter at han vart teken ned. Rett ei feil sak i saka, og slett ei feil rad her. Elles lagrar du rett stad eller nedtak med dagens dato.
+  conflict_help: "Rett der feilen er: i saka, eller i fakturasystemet før neste import. Du kan òg lagre rett stad og nedtak under «Rett målaren». Då går målaren av lista."
   history: Historikk
   recorded: Registrert
   source: Sak eller handling
   withdraw: Slett opplysninga
   withdraw_for_good: Ja, slett for godt
   correct: Rett målaren
-  correct_help: Opplysninga med nyast dato gjeld. Utan dato overstyrer du ikkje det ei sak har meldt. Rett òg i fakturasystemet, elles kjem feilen att med neste avlesing.
+  correct_help: Rettinga gjeld til fakturasystemet sender ei endra rad. Rett difor der òg.
   cadastral_number: Matrikkelnummer
   seen_on: Avlesen eller sett i bruk
   save_correction: Lagre rettinga
   first_only: Lista viser berre dei første {number} radene. Rett dei, og prøv igjen.
-  waiting: Ferdige jobbar som ventar på dykk
+  waiting: Til kontroll
+  problem: Kva som må sjekkast
+  subject: Sak eller målar
   missing: Manglar
   not_exported: Er ikkje med i noka fil
   repeats: Same målar som i {number}
@@ -57,11 +61,15 @@ meters:
   correct_work_help: Har jobben fått ei linje til fakturering, blir ho angra og erstatta. Har saka eit ferdigbrev, blir det skrive på nytt.
   save_work: Lagre
   dismiss: Skal ikkje til fakturering
+  disagreement:
+    place: Ei sak eller retting har målaren på ein annan stad enn registeret.
+    in_use: Målaren er meld nedteken, men fakturasystemet har han i bruk.
+    removed: Målaren er meld i bruk, men fakturasystemet har han som nedteken.
+    reading: Saka og fakturasystemet har ulik sluttstand.
+    unknown: Ei sak har teke ned ein målar som registeret ikkje kjenner. Nummeret kan vere feil.
   fact:
     imported: Importert
     corrected: Retta
-    disputed: Import som gjentek ein angra jobb
-    disputed_correction: Retting som byggjer på ein angra jobb
     fitted: Meld montert
     removed: Meld nedteken
   work:
@@ -131,11 +139,10 @@ field:
   meter_unit_unknown: «{value}» er ikkje kubikkmeter. Rekn om standen, eller vel bort kolonnen om han ikkje gjeld standen.
   meter_reading_zero: Registeret har ein annan stand, så 0 blir rekna som ikkje avlesen.
   meter_exists: Registeret har alt ein målar på denne adressa. Om {value} erstattar han, meld det som eit byte.
-  meter_correction_outweighed: Oppgi datoen for nedtaket eller ei seinare avlesing, slett den gale rada i historikken, eller rett saka som melde målaren.
   meter_reading_negative: Standen kan ikkje vere negativ.
   meter_house_missing: Adressa har ikkje eit eintydig husnummer. Rett henne, eller oppgi gnr. og bnr.
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
-  meter_municipality: Kommune {number} er ikkje i området til vassverket. Er det eit gammalt kommunenummer?
+  meter_municipality: Kommune {number} er ikkje i sonene dykkar. Etter ei samanslåing kan òg gardsnummeret vere nytt.
   meter_date_ahead: Datoen er fram i tid.
   meter_status_unknown: «{value}» seier ikkje at målaren er i bruk. Oppgi når han vart teken ned, eller vel bort kolonnen.
   meter_numbers_several: Cella har fleire nummer. Gi kvar målar si rad.
@@ -144,11 +151,10 @@ field:
   meter_date_early: Datoen er lenge før saka kom inn. Sjekk årstalet.
   meter_removed_before_read: Målaren er avlesen over eit år etter at han vart teken ned.
   meter_twice: Same målar står på ulike stader, på linje {lines}.
-  meter_was_removed: Målaren vart teken ned {day}. Berre ei seinare avlesing tek han i bruk igjen.
-  meter_used_later: Målaren er avlesen eller montert etter denne datoen.
+  meter_was_removed: Ei sak, ei retting eller ei nyare fil seier at målaren vart teken ned {day}.
+  meter_used_later: Ei sak, ei retting eller ei nyare fil seier at målaren er i bruk.
   meter_moved_later: Ei retting eller ei nyare opplysning har målaren på {place}.
   meter_read_later: Registeret har ei retta eller nyare avlesing, eller sluttstanden frå ei sak.
-  meter_reading_undated: Registeret har ein retta stand, standen frå ei sak eller ei høgare avlesing. Utan dato går ikkje denne føre.
   meter_number_rounded: Reknearket har runda av nummeret. Formater kolonnen som tekst, og hent han ut på nytt.
   meter_number_invalid: Skriv eit målarnummer med siffer, høgst 40 teikn.
   meter_place_missing: Skriv ei adresse, eller både gnr. og bnr. som tal.

@@ -9,14 +9,15 @@ from zipfile import ZipFile
 import openpyxl
 import pytest
 
+from gateway.features.imports.opened_table import OpenedTable
 from gateway.features.meters.downloads import swaps_as_workbook
 from gateway.features.meters.meter_file import read_meter_file
-from services.cases.contract.types.meters import MeterSwapView
+from services.cases.contract.types.meters import METER_COLUMNS, MeterSwapView
 from services.cases.meters.rows import RowReader
-from services.cases.meters.rules import street_of
 from services.chassis.messages import InvalidRequest
 from services.chassis.messages.tables import TableOptions
-from services.identity.contract.errors import UnreadableFile
+from services.chassis.norway.places import parse_street
+from services.chassis.tables import NoTable
 
 HEADER = "Målernummer;Adresse;Gnr;Bnr;Målerstand;Avlest\n"
 PLAIN = HEADER + "12345678;Øvre vei 7B;164;123;1482,125;31.12.2025\n"
@@ -44,14 +45,18 @@ VARIANTS = {
 }
 
 
-def read_all(content):
-    file = read_meter_file(content, TableOptions(), "nb")
+def file_of(content, **mapping):
+    return read_meter_file(OpenedTable(content, METER_COLUMNS, TableOptions(mapping=mapping)))
+
+
+def read_all(content, **mapping):
+    file = file_of(content, **mapping)
     reader = RowReader(date(2026, 12, 30), ["4601"], file.decimal_mark)
     return [reader.read(cells) for batch in file.batches for cells in batch.values()]
 
 
-def read(content):
-    return read_all(content)[-1]
+def read(content, **mapping):
+    return read_all(content, **mapping)[-1]
 
 
 @pytest.mark.parametrize("name", VARIANTS)
@@ -59,7 +64,7 @@ def test_a_variant_gives_the_same_meter(name):
     meter = read(VARIANTS[name])
 
     assert (meter.key, meter.place.plot) == ("12345678", "164/123")
-    assert street_of(meter.place.address).is_same_house(street_of("Øvreveien 7 b"))
+    assert parse_street(meter.place.address).is_same_house(parse_street("Øvreveien 7 b"))
     assert (meter.reading, meter.read_on) == (1482.125, date(2025, 12, 31))
 
 
@@ -75,7 +80,7 @@ def test_a_variant_gives_the_same_meter(name):
         ("1;Vei 12-3", "meter_house_missing"),
         ("1;Postboks 12", "meter_place_missing"),
         ("1;Vei 1;164/123;124", "meter_columns_differ"),
-        ("1;Vei 1;1201-164/123", "meter_municipality"),
+        ("1;Vei 1;1246-164/123", "meter_municipality"),
         ("1;Vei 1;;;5;01.12.2062", "meter_date_ahead"),
         ("ukjent;Vei 1", "meter_number_invalid"),
         ("1;;164", "meter_place_missing"),
@@ -86,7 +91,7 @@ def test_a_variant_gives_the_same_meter(name):
 )
 def test_a_faulty_row_names_its_cause(row, code):
     with pytest.raises(InvalidRequest) as refusal:
-        read((HEADER + row).encode())
+        read((HEADER + row).encode(), gnr=3, read_on=6)
 
     assert [each.code for each in refusal.value.errors] == [code]
 
@@ -121,14 +126,23 @@ def test_a_stand_in_is_no_date(written):
 
 def test_a_month_first_date_anywhere_refuses_the_file():
     rows = [f"{n};Vei {n};;;5;{x}" for n, x in enumerate([*["12/1/2026"] * 1000, "11/25/2026"], 1)]
-    with pytest.raises(UnreadableFile) as refusal:
+    with pytest.raises(NoTable) as refusal:
         read((HEADER + "\n".join(rows)).encode())
 
     assert (refusal.value.facts["why"], refusal.value.facts["line"]) == ("month_first", 1002)
 
 
 @pytest.mark.parametrize(
-    "headers", ["2026;2024;2025", "26;24;25", "31.12.2025;31.12.2024;30.06.2025"]
+    "headers",
+    [
+        "2026;2024;2025",
+        "26;24;25",
+        "31.12.2025;31.12.2024;30.06.2025",
+        "12.2026;12.2025;06.2026",
+        "2026-06;2025-06;2025-12",
+        "des 2026;januar 2026;juni 2026",
+        "2025/2026;2023/2024;2024/2025",
+    ],
 )
 def test_of_several_years_the_latest_that_has_a_value_is_read(headers):
     header = ";".join(f"Stand {each}" for each in headers.split(";"))
@@ -137,9 +151,59 @@ def test_of_several_years_the_latest_that_has_a_value_is_read(headers):
     assert [each.reading for each in read_all(content)] == [400, 250]
 
 
+COLUMNS = [  # headers and cells after the number; what is read; the candidates that are asked about
+    ("Adresse;Målested", "Lia 1;Vaskerom 2", {"address": "Lia 1"}, {}),
+    ("Adresse;Målested", "Lia 1;Lia 9", {"address": "Lia 9"}, {"address": [3, 2]}),
+    ("Adresse;Målested", "Lia 1;Lia 1", {"address": "Lia 1"}, {}),
+    ("Adresse;Adresse anlegg", "Lia 1;Lia 9", {"address": "Lia 1"}, {"address": [2, 3]}),
+    ("Adresse;E-postadresse", "Lia 1;lia9@eier.example", {"address": "Lia 1"}, {}),
+    ("Målested", "Kjeller", {"address": "Kjeller"}, {"address": [2]}),
+    ("Gate;Hnr", "Lia;12", {"address": "Lia", "house": "12"}, {}),
+    ("Målested;Gate;Husnr", "Bod;Bø;1", {"address": "Bø", "house": "1"}, {}),
+    ("Adresse;Hnr", "Lia 1;3", {"address": "Lia 1", "flat": "3"}, {}),
+    ("Gate;Husnr;Hnr", "Lia;1;H0101", {"address": "Lia", "house": "1", "flat": "H0101"}, {}),
+    ("Siste stand;Ny stand", "1500;", {"reading": "1500"}, {}),
+    ("Siste stand;Ny stand", "1500;1600", {"reading": "1600"}, {"reading": [3, 2]}),
+    (
+        "Stand;Nytt målernr;Ny stand",
+        "1500;72000004;3",
+        {"reading": "1500"},
+        {"number": [1, 3], "reading": [2, 4]},
+    ),
+    ("Stand pr. 31.12.2025", "1500", {}, {"reading": [2]}),
+    ("Avlesning;Stand", "31.12.2025;1500", {"reading": "1500"}, {}),
+    ("Tilstand;Stand", "God;1500", {"reading": "1500"}, {}),
+    ("Fnr", "00000000001", {}, {"fnr": [2]}),
+    ("Eiendom", "Solgløtt borettslag", {}, {"gnr": [2]}),
+    ("Eiendom", "12345", {}, {"gnr": [2]}),
+    ("Eiendom", "164/123", {"gnr": "164/123"}, {}),
+    ("Avlest", "Ja", {}, {"read_on": [2]}),
+    ("Nedtatt", "Ja", {"removed_on": "Ja"}, {}),
+    ("Status", "Avlest", {}, {"status": [2]}),
+    ("Aktiv", "USANN", {"status": "USANN"}, {}),
+]
+
+
+@pytest.mark.parametrize(("headers", "cells", "values", "asked"), COLUMNS)
+def test_the_contents_choose_a_column_or_the_import_asks(headers, cells, values, asked):
+    content = f"Målernr;{headers}\n72000003;{cells}\n".encode()
+    opened = OpenedTable(content, METER_COLUMNS, TableOptions())
+
+    assert read_meter_file(opened).batches == [{2: {"number": "72000003", **values}}]
+    assert {x.field: [c.number for c in x.candidates] for x in opened.layout.questions} == asked
+
+
+def test_a_column_is_judged_also_by_values_far_down():
+    rows = "".join(f"{n};Lia {n};5;\n" for n in range(1, 900))
+    content = f"Målernr;Adresse;Stand;Ny stand\n{rows}900;Lia 900;5;7\n".encode()
+    [asked] = OpenedTable(content, METER_COLUMNS, TableOptions()).layout.questions
+
+    assert [each.examples for each in asked.candidates] == [["7"], ["5"]]
+
+
 def test_the_rows_of_a_meter_are_sent_together():
     rows = [f"{n};Vei {n}" for n in (*range(1, 1500), "001")]
-    file = read_meter_file((HEADER + "\n".join(rows)).encode(), TableOptions(), "nb")
+    file = file_of((HEADER + "\n".join(rows)).encode())
 
     assert [({2, 1501} <= batch.keys(), len(batch)) for batch in file.batches] == [
         (True, 1000),
@@ -170,7 +234,7 @@ def test_a_reading_and_its_date_come_from_the_same_year():
 def test_only_a_status_that_says_so_is_imported_as_in_use(status):
     assert read(b"Meter number;Address;Status\n1;Vei 1;I bruk").removed_on is None
     with pytest.raises(InvalidRequest):
-        read(f"Målernr;Adresse;Status\n1;Vei 1;{status}".encode())
+        read(f"Målernr;Adresse;Status\n2;Vei 2;Aktiv\n1;Vei 1;{status}".encode())
 
 
 @pytest.mark.parametrize("dates", ["Avlest dato", "Dato 2026"])

@@ -1,0 +1,103 @@
+"""The columns that may hold each field of an import, by their headers and their contents."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+
+from services.chassis.messages.tables import ColumnSpec
+from services.chassis.tables.contents import fits, has_value
+from services.chassis.tables.headers import end_of_period, folded, is_earlier, name_of, resembles
+
+_NEW = ("ny", "new")
+
+
+class Candidates:
+    """Columns are counted from 1."""
+
+    def __init__(
+        self, header: Sequence[str], spec: ColumnSpec, sample: Sequence[Sequence[str]]
+    ) -> None:
+        self.header, self.spec = dict(enumerate(header, start=1)), spec
+        self.rows = [dict(enumerate(cells, start=1)) for cells in sample]
+        self.names = {number: name_of(cell) for number, cell in self.header.items()}
+        self.named = {field: self._named(words) for field, words in spec.headers.items()}
+        """The columns with one of a field's headers, the best first."""
+
+    def best(self, field: str, free: Sequence[int]) -> int:
+        """Return the column to read unless the user chooses, or 0.
+
+        A column that does not fit is left out if it could refuse rows that are whole without it.
+        """
+        latest = self._latest(free)
+        filled = [number for number in latest if self._cells(field, number)]
+        is_needed = field in self.spec.required or self.spec.contents.get(field) == "address"
+        fitting = [number for number in filled if self._fits(field, number)]
+        empty = [number for number in latest if number not in filled]
+        return next(iter([*fitting, *(filled if is_needed else ()), *empty]), 0)
+
+    def doubts(self, field: str, read: int, used: Collection[int]) -> list[int]:
+        """Return the candidates to ask about; none if `read` is the only plausible choice."""
+        named = [n for n in self._latest(self.named[field]) if n == read or n not in used]
+        similar = [
+            number
+            for number in self._latest(self.header)
+            if field in self.spec.contents and number not in {*used, *named}
+            if resembles(self.header[number], self.spec.headers[field])
+        ]
+        own = self._cells(field, read)
+        filled = [n for n in named if self._cells(field, n)]
+        fitting = [n for n in (*filled, *similar) if self._cells(field, n) and self._fits(field, n)]
+        if not self.rows:
+            return named if self.has_twin(read, named) else []
+        if own and read in fitting:
+            rivals = [n for n in fitting if self._cells(field, n) != own]
+            return [read, *rivals] if rivals else []
+        return list(dict.fromkeys([*fitting, *filled]))
+
+    def has_twin(self, number: int, others: Collection[int]) -> bool:
+        """Return whether another column has the same header, so that nothing suggests either."""
+        alike = {x for x in others if number and self._spelling(x) == self._spelling(number)}
+        return bool(alike - {number})
+
+    def _spelling(self, number: int) -> tuple[str, date | None, str]:
+        cell = self.header[number]
+        return self.names[number], end_of_period(cell), "".join(filter(str.isdigit, cell))
+
+    def _named(self, words: Sequence[str]) -> list[int]:
+        """Order by header, then the latest period, then `Telefon 1` before `Telefon 2`.
+
+        In a list of replacements, which also has `Nytt målernr`, the other new columns come last.
+        """
+        key_words = [word for key in self.spec.required[:1] for word in self.spec.headers[key]]
+        has_new_key = any(
+            name.startswith(_NEW) and resembles(name, key_words) for name in self.names.values()
+        )
+
+        def rank(number: int) -> tuple[object, ...]:
+            name, end, digits = self._spelling(number)
+            age = (date.max - end).days if end else 0
+            return has_new_key and name.startswith(_NEW), words.index(name), age, digits
+
+        return sorted((number for number, name in self.names.items() if name in words), key=rank)
+
+    def _latest(self, numbers: Collection[int]) -> list[int]:
+        """Leave out the columns that are earlier periods of another."""
+        dated = [self.header[n] for n in numbers if end_of_period(self.header[n])]
+        return [n for n in numbers if not any(is_earlier(self.header[n], x) for x in dated)]
+
+    def _cells(self, field: str, number: int) -> dict[int, str]:
+        """Return a column's values by their position in the sample."""
+        cells = enumerate(row.get(number, "") for row in self.rows)
+        return {at: cell for at, cell in cells if has_value(cell, self.spec.contents.get(field))}
+
+    def _fits(self, field: str, number: int) -> bool:
+        cells = self._cells(field, number)
+        if words := self.spec.words.get(field):
+            return any((folded(cell) or cell) in words for cell in cells.values())
+        content = self.spec.contents.get(field)
+        return not content or fits([(x, self._row(at)) for at, x in cells.items()], content)
+
+    def _row(self, at: int) -> dict[str, str]:
+        cells = ((x, self.rows[at].get(named[0])) for x, named in self.named.items() if named)
+        return {field: cell for field, cell in cells if cell}

@@ -1,0 +1,1 @@
+"""The columns that a utility has chosen for each layout of an import file."""

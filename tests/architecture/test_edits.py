@@ -12,7 +12,7 @@ from tests.architecture.verdict import none_of
 CHANGES = re.compile("(Change|Correct|Describe|Mend|Move|Replace|Save|Set|Update|Write)[A-Z]")
 """Name prefixes of commands that overwrite existing data."""
 IN_ANOTHER_WAY = {
-    "SetChosenColumns": "the latest import is meant to win, and its preview shows the stored answers",
+    "SetChosenColumns": "the last import wins, and its preview shows the stored answers",
     "ChangeOrder": "of an order that has moved on the status says no",
     "MoveOrder": "of an order that has moved on the status says no",
     "CorrectDecision": "a second correction is another letter, and both stay",

@@ -197,7 +197,7 @@ def with_flat(address: str, flat: str) -> str:
 
 
 def _normalised(typed: str) -> str:
-    return " ".join(unicodedata.normalize("NFC", typed).lower().replace("\n", ", ").split())
+    return " ".join(unicodedata.normalize("NFKC", typed).lower().replace("\n", ", ").split())
 
 
 def _cut_more_houses(text: str) -> tuple[str, list[tuple[str, ...]]]:

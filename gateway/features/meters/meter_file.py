@@ -103,6 +103,8 @@ def read_meter_file(opened: OpenedTable) -> MeterFile:
     rows = list(table.rows)
     columns.check_dates(rows, "read_on", "removed_on")
     mapped = {line: columns.dated_values(cells, table.header, "read_on") for line, cells in rows}
+    if columns.mapping.keys() & {"removed_on", "status"}:
+        mapped = {line: {"removed_on": ""} | cells for line, cells in mapped.items()}
     if (at := columns.mapping.get("reading")) and (unit := OTHER_UNIT.search(table.header[at - 1])):
         mapped = {line: cells | {"unit": unit[0]} for line, cells in mapped.items()}
     mark = decimal_mark(each["reading"] for each in mapped.values() if "reading" in each)

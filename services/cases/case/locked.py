@@ -293,6 +293,8 @@ class LockedCase(VisibleCase):
             places = self.type.properties(form)
             typed = (self.row.unfinished.get(self.type.property_field) or [{}])[0]
             unmatched = clean_line(str(typed.get("address") or ""))[:200]
+            if self.row.submitted_at:  # an imported case may have only an address
+                unmatched = self.row.place
             self.row.place = (places[0].address or str(places[0])) if places else unmatched
             self.row.property_text = " ".join(
                 f"{place.address} {place.plot} {place.gnr}/{place.bnr} {place}" for place in places

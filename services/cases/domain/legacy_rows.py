@@ -55,6 +55,8 @@ class LegacyCase:
     """Organisation number of the applicant firm; empty if unknown."""
     firm: str
     place: Property | None
+    address: str
+    """Also if the row has no cadastral number."""
     client: str
     caseworker: str
     description: str
@@ -95,7 +97,8 @@ def read_row(
         row.fault("ended", "ended_before_received")
     orgnr = row.orgnr("orgnr", needed=goes_on)
     designer, builder = row.orgnr("designer"), row.orgnr("builder")
-    place = row.place(words.municipalities)
+    address = row.cut("address", 200)
+    place = row.place(words.municipalities, address)
     if kind is None or status is None or received_on is None or row.is_excluded:
         return None, row.problems
     case = LegacyCase(
@@ -108,6 +111,7 @@ def read_row(
         orgnr=orgnr,
         firm=row.cut("firm", 120),
         place=place,
+        address=address,
         client=row.cut("client", 120),
         caseworker=row.cut("caseworker", 120),
         description=row.cut("description", 4000),
@@ -179,7 +183,7 @@ class _Row:
             self.remark(column, "orgnr_missing")
         return ""
 
-    def place(self, served: Sequence[str]) -> Property | None:
+    def place(self, served: Sequence[str], address: str) -> Property | None:
         """Return the property, from one column or from several."""
         try:
             number = read_cadastral({name: self.text(name) for name in CADASTRAL_COLUMNS}, served)
@@ -199,6 +203,6 @@ class _Row:
         elif not kommunenr:
             self.fault("kommunenr", "kommunenr_invalid" if self.text("kommunenr") else "missing")
         else:
-            parts = vars(number) | {"kommunenr": kommunenr, "address": self.cut("address", 200)}
+            parts = vars(number) | {"kommunenr": kommunenr, "address": address}
             return Property.model_validate(parts)
         return None

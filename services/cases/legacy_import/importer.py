@@ -220,6 +220,7 @@ class _Batch:
         case_type = case_types.get_newest(work.session, self.utility, legacy.type, work.now)
         case = LockedDraft(work, row, actor=Actor.system("cases", self.utility))
         case.set_type(case_type)
+        row.submitted_at, row.place = start_of_day(legacy.received_on), legacy.address
         case.set_form(_form(case_type, legacy))
         received, ended = start_of_day(legacy.received_on), _begin_of(legacy.ended_on)
         row.title, row.status = legacy.title, legacy.status

@@ -35,7 +35,11 @@ class Import:
                 self._list("refused", line, cells.get("number", ""), problem.errors[0])
         register.lock(work.session, work.actor.utility)
         known = register.facts_of(work.session, work.actor.utility, by_key)
+        self.places = {fact.place for lines in by_key.values() for fact in lines.values()}
+        self.as_of = reader.as_of or reader.today
         for key, lines in by_key.items():
+            for line in (x for x in lines if key in known and "removed_on" not in rows[x]):
+                lines[line] = _with_known_removal(lines[line], known[key])
             if len(lines) == 1 or not self._refuses_conflict(lines):
                 self._add(known.get(key, []), lines)
 
@@ -47,6 +51,7 @@ class Import:
     def store(self) -> None:
         register.add(self.work.session, self.work.actor.utility, self.facts)
         register.set_flags(self.work.session, self.work.actor.utility, self.changed)
+        register.flag_unbooked(self.work.session, self.work.actor.utility, self.places, self.as_of)
 
     def _refuses_conflict(self, lines: dict[int, Fact]) -> bool:
         """Refuse all the rows of a meter that the file has in use at two places."""
@@ -89,6 +94,15 @@ class Import:
     def _list(self, outcome: MeterOutcome, line: int, name: str, problem: FieldError) -> None:
         self.counts[outcome] += 1
         self.listed[outcome].append(RefusedMeter(line=line, name=name, problems=[problem]))
+
+
+def _with_known_removal(row: Fact, known: list[Fact]) -> Fact:
+    """Give a row from a file without removals the one that billing sent before."""
+    last = next((each for each in reversed(known) if each.kind == "imported"), None)
+    if not (last and last.removed_on and last.place.may_be(row.place)):
+        return row
+    is_read_since = row.reading and row.read_on and row.read_on > last.removed_on
+    return row if is_read_since else row._replace(removed_on=last.removed_on)
 
 
 def _why_ignored(row: Fact, meter: Meter) -> FieldError | None:

@@ -67,7 +67,7 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
     if request.as_of and request.as_of > local_day(work.now):
         raise InvalidRequest(errors=[FieldError(field="as_of", code="meter_date_ahead")])
     batch = Import(work, replace(_reader(work, mark), as_of=request.as_of), request.rows)
-    if batch.facts and not request.dry_run:
+    if not request.dry_run:
         batch.store()
         work.record(
             "meters_imported",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
+from datetime import date
 from typing import Any
 
 from sqlalchemy import (
@@ -14,6 +15,7 @@ from sqlalchemy import (
     Text,
     any_,
     delete,
+    exists,
     func,
     insert,
     literal,
@@ -22,10 +24,10 @@ from sqlalchemy import (
     select,
     text,
 )
-from sqlalchemy.orm import Session
+from sqlalchemy.orm import Session, aliased
 
 from services.cases.meters.model import MeterFact, MeterFlag
-from services.cases.meters.rules import Fact, Meter, derive
+from services.cases.meters.rules import BOOKED_WITHIN, Fact, Meter, derive
 from services.chassis.norway.same_place import Place
 
 _STORED = (*Fact._fields[:3], *Place._fields, *Fact._fields[4:])
@@ -125,6 +127,22 @@ def refresh(
                 meter = meter._replace(conflict="unknown")
         meters.append(meter)
     set_flags(session, utility, meters, also_clear=keys)
+
+
+def flag_unbooked(session: Session, utility: str, places: Collection[Place], as_of: date) -> None:
+    """Flag as `unknown` the fitted meters that billing still lacks, at places that its file has."""
+    other = aliased(MeterFact)
+    fitted = select(MeterFact.key).where(
+        (MeterFact.utility == utility) & (MeterFact.kind == "fitted"),
+        MeterFact.recorded_on <= as_of - BOOKED_WITHIN,
+        _is_among(MeterFact.plot, {each.plot for each in places})
+        | _is_among(MeterFact.street, {each.street.street_key for each in places if not each.plot}),
+        ~exists().where(
+            other.utility == utility, other.key == MeterFact.key, other.kind != "fitted"
+        ),
+    )
+    there = (x for x in list_meters(session, utility, fitted) if any(map(x.place.may_be, places)))
+    set_flags(session, utility, [each._replace(conflict="unknown") for each in there])
 
 
 def set_flags(

@@ -249,8 +249,9 @@ class Case(CaseOutcome, Base):
     search_text: Mapped[str] = mapped_column(Computed(SEARCH_TEXT, persisted=True), deferred=True)
 
     def index_answers(self, free_text: str) -> None:
-        """Make the answers searchable, and every spelling of the street in `property_text`."""
-        self.answers_text = " ".join([free_text, *street_keys_in(self.property_text)]).strip()
+        """Make the answers searchable, and every spelling of the case's streets."""
+        keys = street_keys_in(self.property_text or self.place or "")
+        self.answers_text = " ".join([free_text, *keys]).strip()
 
     def form_for(self, actor: Actor) -> dict[str, Any]:
         """Return the answers that the actor may see."""

@@ -22,6 +22,19 @@ ColumnContent = Literal[
     "reading", "date", "date_or_yes", "orgnr", "email", "phone",
 ]  # fmt: skip
 """What the cells of a column look like."""
+ACTIVE = (
+    *("aktiv", "active", "ibruk", "idrift", "inuse", "montert", "installert", "godkjent"),
+    *("ja", "j", "yes", "y", "x", "true", "sann", "1"),
+)
+"""The values of a status column, spelled like headers, for which a row is imported."""
+STATUSES = [
+    *ACTIVE,
+    *("nedtatt", "demontert", "fjernet", "utgatt", "byttet", "kassert", "opphort", "avsluttet"),
+    *("inaktiv", "ikkeaktiv", "ikkeibruk", "passiv", "lager", "palager", "inactive", "removed"),
+    *("sperret", "utestengt", "suspendert", "deaktivert", "last", "sluttet", "slettet", "avslatt"),
+    *("nei", "n", "no", "false", "usann", "0"),
+]
+"""The values by which a status column is recognised."""
 
 
 class ColumnSpec(Message):

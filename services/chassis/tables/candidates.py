@@ -39,11 +39,14 @@ class Candidates:
     def doubts(self, field: str, read: int, used: Collection[int]) -> list[int]:
         """Return the candidates to ask about; none if `read` is the only plausible choice."""
         named = [n for n in self._latest(self.named[field]) if n == read or n not in used]
+        content = self.spec.contents.get(field, "")
+        takes_any = not read and content.startswith("date")  # few other columns hold dates
         similar = [
             number
             for number in self._latest(self.header)
-            if field in self.spec.contents and number not in {*used, *named}
+            if content and number not in {*used, *named}
             if resembles(self.header[number], self.spec.headers[field])
+            or (takes_any and fits([(x, {}) for x in self._cells(field, number).values()], "date"))
         ]
         own = self._cells(field, read)
         filled = [n for n in named if self._cells(field, n)]

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 
-from services.chassis.messages.tables import ColumnContent
+from services.chassis.messages.tables import ACTIVE, ColumnContent
 from services.chassis.norway.cadastral_cells import KOMMUNENR, read_whole
 from services.chassis.norway.places import looks_like_address, parse_street
 from services.chassis.tables.dates import is_stand_in, read_date, read_serial
@@ -18,7 +18,6 @@ from services.chassis.tables.numbers import read_number
 
 EMPTY = frozenset({"", "NULL", "null", "(null)", "\\N", "#N/A", "#I/T", "N/A", "n/a"})
 """What databases and spreadsheets export for a cell without a value."""
-YES = ("ja", "j", "yes", "y", "x", "true", "sann")
 SAMPLED_ROWS, SAMPLED_VALUES, LONGEST_CELL = 20_000, 30, 300
 Check = Callable[[str, Mapping[str, str]], object]
 """Takes a cell, and the cells that the row's headers suggest for the other fields."""
@@ -47,6 +46,11 @@ def has_value(cell: str, content: ColumnContent | None) -> bool:
     """Return whether a cell says anything about its column, unlike a 0 or a stand-in date."""
     is_no_date = content in ("date", "date_or_yes") and is_stand_in(cell)
     return cell not in EMPTY and not is_no_date and bool(content is None or cell.strip("0.,-– "))
+
+
+def is_active(status: str) -> bool:
+    """Return whether a row is current by its status cell, which may be empty."""
+    return (folded(status) or status) in ("", "ok", *ACTIVE)
 
 
 def _digits(cell: str) -> int:
@@ -86,7 +90,7 @@ CHECKS: dict[ColumnContent, Check] = {
     "integer": lambda cell, _: _INTEGER.fullmatch(cell),
     "reading": lambda cell, _: _is_reading(cell),
     "date": lambda cell, _: _is_date(cell),
-    "date_or_yes": lambda cell, _: _is_date(cell) or folded(cell) in YES or cell == "1",
+    "date_or_yes": lambda cell, _: _is_date(cell) or (folded(cell) or cell) in ACTIVE,
     "orgnr": lambda cell, _: _digits(cell) in (8, 9, 10),
     "email": lambda cell, _: "@" in cell,
     "phone": lambda cell, _: _digits(cell) >= len("02345"),

@@ -11,7 +11,7 @@ from services.chassis.tables import word_of
 from services.chassis.text import clean_line
 from services.identity.contract.types.import_columns import USER_COLUMNS
 from services.identity.contract.types.user_import import ImportedUser, LineProblem
-from services.identity.firms.import_file import problems_of, read_table
+from services.identity.firms.import_file import inactive, problems_of, read_table
 
 ROLES = {
     "firm_admin": ("firmadmin", "administrator", "brukeradministrator", "admin"),
@@ -52,7 +52,8 @@ def _line(number: int, cells: dict[str, str]) -> Line:
         problems = problems_of(wrong)
         written = "" if any(each.field == "email" for each in problems) else str(values["email"])
         return Line(number, written, None, problems)
-    return Line(number, user.email, user, [])
+    problems = inactive(cells)
+    return Line(number, user.email, None if problems else user, problems)
 
 
 def _parts(roles: str) -> list[str]:

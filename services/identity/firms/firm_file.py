@@ -13,7 +13,7 @@ from services.chassis.text import clean_line
 from services.identity.contract.types.firm_import import ImportedFirm
 from services.identity.contract.types.import_columns import FIRM_COLUMNS
 from services.identity.contract.types.user_import import LineProblem
-from services.identity.firms.import_file import problems_of, read_table
+from services.identity.firms.import_file import inactive, problems_of, read_table
 
 _SEPARATORS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
@@ -41,6 +41,8 @@ def read(
 
 def _line(number: int, cells: dict[str, str], words: Mapping[str, Sequence[str]]) -> Line:
     name = clean_line(cells.get("name", ""))
+    if problems := inactive(cells):
+        return Line(number, name, None, problems)
     fields = cells.get("professions", "").translate(_SEPARATORS).split("|")
     values = {
         "orgnr": cells.get("orgnr", ""),

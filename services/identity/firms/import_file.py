@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import base64
 import binascii
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from pydantic import ValidationError
 
 from services.chassis.messages.tables import ColumnSpec, TableOptions
-from services.chassis.tables import NoTable, match_columns, read_rows, sample_rows
+from services.chassis.tables import NoTable, is_active, match_columns, read_rows, sample_rows
 from services.identity.contract.errors import UnreadableFile
 from services.identity.contract.types.user_import import MOST_LINES, LineProblem
 
@@ -38,6 +38,12 @@ def read_table(
         raise UnreadableFile(why="encoding") from None
     except NoTable as problem:
         raise UnreadableFile(**problem.facts) from None
+
+
+def inactive(cells: Mapping[str, str]) -> list[LineProblem]:
+    """Return a problem if the row's status does not say that it is current."""
+    is_current = is_active(cells.get("status", ""))
+    return [] if is_current else [LineProblem(field="status", code="row_inactive")]
 
 
 def problems_of(wrong: ValidationError) -> list[LineProblem]:

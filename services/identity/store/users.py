@@ -17,6 +17,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session, aliased
 
+from services.chassis.db.tables import Audit
 from services.identity.contract.errors import UserNotFound
 from services.identity.contract.types.enums import FirmRole
 from services.identity.contract.types.users import UserState
@@ -168,3 +169,10 @@ def _users_query(utility: str) -> Select[Person, Membership, FirmAtUtility, bool
         )
         .where(Membership.utility == utility)
     )
+
+
+def has_left(session: Session, person_id: str, firm_id: str, utility: str) -> bool:
+    """Return whether the audit log shows that the person left the firm, or was removed from it."""
+    entries = select(Audit.facts).filter_by(chain=f"person:{person_id}", utility=utility)
+    own = (each for each in session.scalars(entries) if each.get("firm_id") == firm_id)
+    return any(each.get("what") in ("removed", "left") for each in own)

@@ -45,7 +45,7 @@ def test_the_preview_asks_before_it_offers_the_import_and_remembers_the_answer(n
     assert "Hvilken kolonne skal leses som «Adresse»?" in tab.text()
     assert "Gjennomfør importen" not in tab.text()
     tab.check("column.address=3")
-    tab.press("Prøv med disse valgene").press("Gjennomfør importen")
+    tab.press("Bruk svarene").press("Gjennomfør importen")
     assert "Målerveien 9" in tab.open("/malere/72009001").text()
 
     again = upload(tab.open("/malere/import"), rows, "Prøv uten å lagre").text()

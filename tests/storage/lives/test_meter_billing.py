@@ -388,10 +388,12 @@ def test_a_swap_that_billing_does_not_book_is_listed_until_it_does(life):
     assert (load(life, ROW), conflicts(life)) == ({"ignored": 1}, {})
     life.others.wait(1)
     load(life, ROW)
-    assert conflicts(life) == {"1000": "in_use"}
+    assert conflicts(life) == {"1000": "in_use", "1001": "unknown"}
     assert "fakturasystemet har den i bruk" in life.town.shown("/malere")
 
-    load(life, ROW | {"removed_on": str(days(-19))})
+    load(life, ROW | {"removed_on": str(days(-19))}, ROW | {"number": "1010"})
+    assert conflicts(life) == {"1001": "unknown"}
+    load(life, ROW | {"number": "1001"})
     assert conflicts(life) == {}
 
 

@@ -207,3 +207,20 @@ def test_a_new_reading_is_read_with_its_new_date(life):
     upload(life, "Målernr;Adresse;Ny stand;Ny dato\n1000;Storgata 1;100;31.12.2024".encode())
 
     assert str(register(life)["1000"].read_on) == "2024-12-31"
+
+
+@pytest.mark.parametrize(
+    ("columns", "cells", "is_in_use"),
+    [
+        ("Stand;Avlest", "900;01.06.2026", False),
+        ("Stand;Avlest", "901;02.06.2026", True),
+        ("Merknad", "", False),
+        ("Nedtatt", "", True),
+        ("Status", "Aktiv", True),
+    ],
+)
+def test_only_a_file_that_says_so_takes_a_removal_back(life, columns, cells, is_in_use):
+    upload(life, "Målernr;Adresse;Demontert\n1;Lia 1;01.06.2026".encode())
+    upload(life, f"Målernr;Adresse;{columns}\n1;Lia 1;{cells}\n".encode())
+
+    assert (register(life)["1"].removed_on is None) is is_in_use

@@ -63,6 +63,12 @@ def test_a_search_finds_every_spelling_of_a_street(life):
     assert found(life, "Tjønnmyrveg 8") == found(life, "Aas") == []
 
 
+def test_an_old_case_without_a_plot_is_found_by_its_address(life):
+    bring_over(life, f"{HEADER}1;SAN;Avsluttet;04.03.2020;311153056;;;Tapteveien 77\n".encode())
+
+    assert found(life, "Taptevegen 77") == ["Tapteveien 77"]
+
+
 def test_old_cases_are_on_their_property_whatever_its_number_was(life, monkeypatch):
     for sample in ("former-municipality", "street-spellings"):
         bring_over(life, (SAMPLES / f"cases-{sample}.csv").read_bytes())

@@ -53,7 +53,11 @@ class ImportMeters(Command[ImportedMeters]):
     rows: dict[int, dict[str, Annotated[str, Field(max_length=MAX_CELL)]]] = Field(
         max_length=MAX_ROWS
     )
-    """The cells by field of `METER_COLUMNS`, by line number. Send a meter's rows together."""
+    """The cells by field of `METER_COLUMNS`, by line number. Send a meter's rows together.
+
+    An empty `removed_on` says that the meter is in use. Without that cell, an imported removal
+    remains unless the row has a later reading.
+    """
     dry_run: bool = True
     decimal_mark: DecimalMark | None = None
     """That of the whole file. By default these rows decide."""

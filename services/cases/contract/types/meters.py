@@ -7,7 +7,7 @@ from datetime import date, datetime
 from typing import Literal
 
 from services.chassis.messages import FieldError, Message
-from services.chassis.messages.tables import ColumnSpec
+from services.chassis.messages.tables import STATUSES, ColumnSpec
 from services.chassis.norway import Property
 
 MeterOutcome = Literal["new", "changed", "unchanged", "earlier", "ignored", "refused"]
@@ -21,21 +21,12 @@ The two disputed kinds are deprecated, and no longer returned.
 """
 MeterConflict = Literal["place", "in_use", "removed", "reading", "unknown"]
 """How billing disagrees with a job or a correction: it has the meter at another `place`, still
-`in_use`, already `removed`, with another final `reading`, or the removed meter is `unknown`.
+`in_use`, already `removed`, with another final `reading`, or it is `unknown`.
 """
 MeterWorkField = Literal[
     "old_meter_number", "old_meter_reading", "new_meter_number", "new_meter_reading", "done_on"
 ]
 _NOT_IN_KEY, _NONZERO = re.compile("[^0-9A-Za-z]"), re.compile("[1-9]")
-IN_USE = (
-    *("aktiv", "active", "ibruk", "idrift", "inuse", "montert", "installert"),
-    *("ja", "j", "yes", "y", "x", "true", "sann", "1"),
-)
-_NOT_IN_USE = (
-    *("nedtatt", "demontert", "fjernet", "utgatt", "byttet", "kassert", "opphort", "avsluttet"),
-    *("inaktiv", "ikkeaktiv", "ikkeibruk", "passiv", "lager", "palager", "inactive", "removed"),
-    *("nei", "n", "no", "false", "usann", "0"),
-)
 METER_COLUMNS = ColumnSpec(
     headers={
         "number": [
@@ -86,7 +77,7 @@ METER_COLUMNS = ColumnSpec(
         "flat": "flat", "kommunenr": "kommunenr", "gnr": "plot", "bnr": "integer", "fnr": "integer",
         "snr": "integer", "reading": "reading", "read_on": "date", "removed_on": "date_or_yes",
     },
-    words={"status": [*IN_USE, *_NOT_IN_USE]},
+    words={"status": STATUSES},
 )  # fmt: skip
 OTHER_UNIT = re.compile(
     r"(?<![^\W\d])(?:h?l|ltr?|(?:hekto)?lit(?:er|re)s?|dm\^?[3³]|[kmg]wh|gal(?:lons?)?)\b",

@@ -67,6 +67,8 @@ def _import_user(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[Li
     membership = work.session.get(Membership, (person.person_id, firm_id, utility))
     if membership is not None and sorted(membership.roles) == roles:
         return "unchanged", []
+    if membership is None and users.has_left(work.session, person.person_id, firm_id, utility):
+        return "refused", [LineProblem(field="email", code="user_removed")]
     try:
         _ensure_administrator_remains(work, person, firm_id, roles)
     except LastAdministrator:

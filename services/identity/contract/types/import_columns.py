@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from services.chassis.messages.tables import ColumnSpec
+from services.chassis.messages.tables import STATUSES, ColumnSpec
 
 _ORGNR = ["orgnr", "organisasjonsnummer", "orgnummer", "organisasjonsnr", "organisationnumber"]
+_STATUS = ["status", "aktiv", "active"]
 _EMAIL = ["epost", "epostadresse", "epostadressa", "email", "mail"]
 
 FIRM_COLUMNS = ColumnSpec(
@@ -18,10 +19,12 @@ FIRM_COLUMNS = ColumnSpec(
         "phone": ["telefon", "telefonnummer", "tlf", "phone", "mobil", "mobilnummer"],
         "post": _EMAIL,
         "professions": ["fagomrade", "fagomrader", "fagomrada", "professions", "fag"],
+        "status": _STATUS,
     },
     required=["orgnr", "name", "municipality", "phone", "post", "professions"],
     with_fallback=["phone"],
     contents={"orgnr": "orgnr", "phone": "phone", "post": "email"},
+    words={"status": STATUSES},
 )
 USER_COLUMNS = ColumnSpec(
     headers={
@@ -30,7 +33,9 @@ USER_COLUMNS = ColumnSpec(
         "orgnr": _ORGNR,
         "roles": ["roller", "rolle", "roles", "role"],
         "language": ["sprak", "malform", "language"],
+        "status": _STATUS,
     },
     required=["email", "name", "orgnr", "roles"],
     contents={"email": "email", "orgnr": "orgnr"},
+    words={"status": STATUSES},
 )

@@ -9,7 +9,7 @@ import pytest
 from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import StepUpNeeded, UnreadableFile
 from services.identity.contract.operations.user_import import ImportUsers
-from services.identity.contract.operations.users import ListUsers
+from services.identity.contract.operations.users import ListUsers, RemoveUser
 from services.identity.contract.types.user_import import ImportReport
 from tests.storage.identity.driver import NORA, OTHER_ORGNR, TRAINING, Driver
 
@@ -99,3 +99,17 @@ def test_import_requires_an_administrator_with_recent_step_up(driver: Driver, si
     assert isinstance(driver.refused(no_table, siri), UnreadableFile)
     driver.later(601)
     assert isinstance(driver.refused(file(KARI), siri), StepUpNeeded)
+
+
+def test_a_removed_user_is_not_added_again(driver: Driver, siri: Actor) -> None:
+    driver.request(file(KARI, per := "per@kum.example;Per Kum;312124718;leser"), siri)
+    [user] = driver.request(ListUsers(q="per@kum"), siri).items
+    driver.request(RemoveUser(person_id=user.person_id, firm_id=user.firm_id), siri)
+
+    assert [x.code for x in driver.request(file(per), siri).lines[0].problems] == ["user_removed"]
+
+
+def test_a_user_whom_the_file_marks_as_inactive_is_refused(driver: Driver, siri: Actor) -> None:
+    content = base64.b64encode(f"{HEADER};Aktiv\n{KARI};Ja\n{NORA_TOO};Nei\n".encode()).decode()
+
+    assert outcomes(driver.request(ImportUsers(content=content), siri)) == ["new", "refused"]

@@ -90,3 +90,11 @@ def test_number_cannot_be_corrected_if_taken_or_used_at_another_utility(driver: 
     assert isinstance(driver.refused(shared, registrar), FirmElsewhere)
     nobody = registrar.model_copy(update={"roles": frozenset({"caseworker"})})
     assert isinstance(driver.refused(taken, nobody), RoleMissing)
+
+
+def test_a_firm_that_the_file_marks_as_barred_is_not_approved(driver: Driver) -> None:
+    rows = f"{HEADER};Status\n{MUFFE};Godkjent\n{KUM};Utestengt\n"
+    request = ImportFirms(content=base64.b64encode(rows.encode()).decode(), dry_run=False)
+    lines = driver.request(request, driver.stepped_up_registrar()).lines
+
+    assert [[x.code for x in line.problems] for line in lines] == [[], ["row_inactive"]]

@@ -4,8 +4,10 @@ refusal_detail:
   UnreadableFile: Save the table as an Excel workbook (.xlsx) or as CSV, and try again.
 field:
   firm_unknown: This firm is not registered here. Approve or import it first.
+  user_removed: The person was removed from the firm earlier. The firm can invite them again.
+  row_inactive: The row is not marked as active, so it is not imported.
   last_administrator: The firm would lose its last administrator.
-  repeated: The same person and firm appear earlier in the file.
+  repeated: An earlier row in the file has the same.
 frame:
   choose_firm: Who are you acting for?
   switch: Switch
@@ -35,6 +37,7 @@ import:
     unchanged: No change
     refused: Rejected
   column:
+    status: Status
     email: Email
     name: Name
     orgnr: Org. no.

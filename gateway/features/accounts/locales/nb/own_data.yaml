@@ -4,8 +4,10 @@ refusal_detail:
   UnreadableFile: Lagre tabellen som Excel-arbeidsbok (.xlsx) eller CSV, og prøv igjen.
 field:
   firm_unknown: Foretaket er ikke kjent her. Godkjenn eller importer foretaket først.
+  user_removed: Personen er fjernet fra foretaket tidligere. Foretaket kan invitere på nytt.
+  row_inactive: Raden er ikke merket som aktiv, så den blir ikke importert.
   last_administrator: Foretaket ville mistet den siste administratoren.
-  repeated: Den samme personen og foretaket står lenger opp i filen.
+  repeated: Det samme står på en rad lenger opp i filen.
 frame:
   choose_firm: Hvem handler du på vegne av?
   switch: Bytt
@@ -35,6 +37,7 @@ import:
     unchanged: Ingen endring
     refused: Avvist
   column:
+    status: Status
     email: E-post
     name: Navn
     orgnr: Orgnr

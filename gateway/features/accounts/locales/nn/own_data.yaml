@@ -4,8 +4,10 @@ refusal_detail:
   UnreadableFile: Lagre tabellen som Excel-arbeidsbok (.xlsx) eller CSV, og prøv igjen.
 field:
   firm_unknown: Føretaket er ikkje kjent her. Godkjenn eller importer føretaket først.
+  user_removed: Personen er fjerna frå føretaket tidlegare. Føretaket kan invitere på nytt.
+  row_inactive: Rada er ikkje merkt som aktiv, så ho blir ikkje importert.
   last_administrator: Føretaket ville mista den siste administratoren.
-  repeated: Den same personen og føretaket står lenger opp i fila.
+  repeated: Det same står på ei rad lenger oppe i fila.
 frame:
   choose_firm: Kven handlar du på vegner av?
   switch: Byt
@@ -35,6 +37,7 @@ import:
     unchanged: Inga endring
     refused: Avvist
   column:
+    status: Status
     email: E-post
     name: Namn
     orgnr: Orgnr

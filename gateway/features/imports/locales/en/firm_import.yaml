@@ -8,6 +8,7 @@ firm_import:
     unchanged: No change
     refused: Rejected
   column:
+    status: Status
     orgnr: Organisation number
     name: Name
     municipality: Municipality

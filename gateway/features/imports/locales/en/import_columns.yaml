@@ -15,6 +15,7 @@ columns:
   is_it: Should this column be read as “{field}”?
   which: Which column should be read as “{field}”?
   questions_lead: We are unsure about some columns. Your answers are remembered for files with the same headers.
+  answer: Use these answers
   questions: Answer this first
 refusal_why:
   UnreadableFile: &causes

@@ -8,6 +8,7 @@ firm_import:
     unchanged: Ingen endring
     refused: Avvist
   column:
+    status: Status
     orgnr: Orgnr
     name: Navn
     municipality: Kommune

@@ -15,6 +15,7 @@ columns:
   is_it: Skal denne kolonnen leses som «{field}»?
   which: Hvilken kolonne skal leses som «{field}»?
   questions_lead: Vi er usikre på noen kolonner. Svarene blir husket for filer med de samme overskriftene.
+  answer: Bruk svarene
   questions: Svar på dette først
 refusal_why:
   UnreadableFile: &causes

@@ -8,6 +8,7 @@ firm_import:
     unchanged: Inga endring
     refused: Avvist
   column:
+    status: Status
     orgnr: Orgnr
     name: Namn
     municipality: Kommune

@@ -15,6 +15,7 @@ columns:
   is_it: Skal denne kolonnen lesast som «{field}»?
   which: Kva kolonne skal lesast som «{field}»?
   questions_lead: Vi er usikre på nokre kolonnar. Svara blir hugsa for filer med dei same overskriftene.
+  answer: Bruk svara
   questions: Svar på dette først
 refusal_why:
   UnreadableFile: &causes

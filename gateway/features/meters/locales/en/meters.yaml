@@ -66,7 +66,7 @@ meters:
     in_use: The meter is reported as removed, but billing has it in use.
     removed: The meter is reported as in use, but billing has it as removed.
     reading: The case and billing have different final readings.
-    unknown: A case has removed a meter that the register does not know. The number may be wrong.
+    unknown: A case has reported a meter that billing does not know. The number may be wrong in either.
   fact:
     imported: Imported
     corrected: Corrected

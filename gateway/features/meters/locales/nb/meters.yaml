@@ -66,7 +66,7 @@ meters:
     in_use: Måleren er meldt nedtatt, men fakturasystemet har den i bruk.
     removed: Måleren er meldt i bruk, men fakturasystemet har den som nedtatt.
     reading: Saken og fakturasystemet har ulik sluttstand.
-    unknown: En sak har tatt ned en måler som registeret ikke kjenner. Nummeret kan være feil.
+    unknown: En sak har meldt en måler som fakturasystemet ikke kjenner. Nummeret kan være feil ett av stedene.
   fact:
     imported: Importert
     corrected: Rettet

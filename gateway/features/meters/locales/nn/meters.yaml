@@ -66,7 +66,7 @@ meters:
     in_use: Målaren er meld nedteken, men fakturasystemet har han i bruk.
     removed: Målaren er meld i bruk, men fakturasystemet har han som nedteken.
     reading: Saka og fakturasystemet har ulik sluttstand.
-    unknown: Ei sak har teke ned ein målar som registeret ikkje kjenner. Nummeret kan vere feil.
+    unknown: Ei sak har meldt ein målar som fakturasystemet ikkje kjenner. Nummeret kan vere feil ein av stadene.
   fact:
     imported: Importert
     corrected: Retta

@@ -171,16 +171,22 @@ COLUMNS = [  # headers and cells after the number; what is read; the candidates 
         {"number": [1, 3], "reading": [2, 4]},
     ),
     ("Stand pr. 31.12.2025", "1500", {}, {"reading": [2]}),
-    ("Avlesning;Stand", "31.12.2025;1500", {"reading": "1500"}, {}),
+    (
+        "Avlesning;Stand",
+        "31.12.2025;1500",
+        {"reading": "1500"},
+        {"read_on": [2], "removed_on": [2]},
+    ),
     ("Tilstand;Stand", "God;1500", {"reading": "1500"}, {}),
     ("Fnr", "00000000001", {}, {"fnr": [2]}),
     ("Eiendom", "Solgløtt borettslag", {}, {"gnr": [2]}),
     ("Eiendom", "12345", {}, {"gnr": [2]}),
     ("Eiendom", "164/123", {"gnr": "164/123"}, {}),
+    ("Til dato", "01.01.2020", {}, {"read_on": [2], "removed_on": [2]}),
     ("Avlest", "Ja", {}, {"read_on": [2]}),
     ("Nedtatt", "Ja", {"removed_on": "Ja"}, {}),
     ("Status", "Avlest", {}, {"status": [2]}),
-    ("Aktiv", "USANN", {"status": "USANN"}, {}),
+    ("Aktiv", "USANN", {"status": "USANN", "removed_on": ""}, {}),
 ]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from datetime import date
@@ -48,6 +49,8 @@ class MeterReport(BaseModel):
 
     dry_run: bool
     counts: dict[MeterOutcome, int]
+    removals: int = 0
+    """How many meters become removed."""
     lines: list[RefusedMeterLine]
     layout: TableLayout
 
@@ -79,12 +82,14 @@ async def import_meter_file(
         facts = explained_facts(problem.facts, layout, "meters.column.", caller.language)
         raise UnreadableFile(**facts) from None
     counts, refused, ignored = Counter[MeterOutcome](), list[RefusedMeter](), list[RefusedMeter]()
+    upload, removals = hashlib.sha256(content).hexdigest(), 0
     for step, rows in enumerate(file.batches):
         request = ImportMeters(
-            rows=rows, dry_run=dry_run, decimal_mark=file.decimal_mark, as_of=as_of
+            rows=rows, dry_run=dry_run, decimal_mark=file.decimal_mark, as_of=as_of, upload=upload
         )
         batch = await caller.call(request, step=str(step))
         counts += Counter(batch.counts)
+        removals += batch.removals
         refused += batch.refused[: MAX_LISTED - len(refused)]
         ignored += batch.ignored[: MAX_LISTED - len(ignored)]
     if not dry_run:
@@ -93,7 +98,9 @@ async def import_meter_file(
         *_explained(refused, "refused", caller.language),
         *_explained(ignored, "ignored", caller.language),
     ]
-    return MeterReport(dry_run=dry_run, counts=counts, lines=lines, layout=opened.layout)
+    return MeterReport(
+        dry_run=dry_run, counts=counts, lines=lines, layout=opened.layout, removals=removals
+    )
 
 
 def read_meter_file(opened: OpenedTable) -> MeterFile:
@@ -103,7 +110,8 @@ def read_meter_file(opened: OpenedTable) -> MeterFile:
     rows = list(table.rows)
     columns.check_dates(rows, "read_on", "removed_on")
     mapped = {line: columns.dated_values(cells, table.header, "read_on") for line, cells in rows}
-    if columns.mapping.keys() & {"removed_on", "status"}:
+    read_before = {field for field, number in opened.remembered.items() if number}
+    if {*columns.mapping, *read_before} & {"removed_on", "status"}:  # also to undo a wrong answer
         mapped = {line: {"removed_on": ""} | cells for line, cells in mapped.items()}
     if (at := columns.mapping.get("reading")) and (unit := OTHER_UNIT.search(table.header[at - 1])):
         mapped = {line: cells | {"unit": unit[0]} for line, cells in mapped.items()}

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from itertools import combinations
 
 from services.cases.contract.types.meters import ImportedMeters, MeterOutcome, RefusedMeter
-from services.cases.meters import register
+from services.cases.meters import omissions, register
 from services.cases.meters.rows import RowReader
 from services.cases.meters.rules import Fact, Meter, derive
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.norway.same_place import Place
 
 MAX_LINES_NAMED = 5
 
@@ -35,26 +36,30 @@ class Import:
                 self._list("refused", line, cells.get("number", ""), problem.errors[0])
         register.lock(work.session, work.actor.utility)
         known = register.facts_of(work.session, work.actor.utility, by_key)
-        self.places = {fact.place for lines in by_key.values() for fact in lines.values()}
-        self.as_of = reader.as_of or reader.today
+        self.rows = [fact for lines in by_key.values() for fact in lines.values()]
+        self.as_of, self.removals = reader.as_of or reader.today, 0
+        self.flagged = set(work.session.scalars(register.in_conflict(work.actor.utility)))
         for key, lines in by_key.items():
-            for line in (x for x in lines if key in known and "removed_on" not in rows[x]):
-                lines[line] = _with_known_removal(lines[line], known[key])
+            for line, fact in lines.items():
+                if "removed_on" not in rows[line] or fact.removed_on == self.as_of:
+                    lines[line] = _with_known_removal(fact, known.get(key, []))
             if len(lines) == 1 or not self._refuses_conflict(lines):
                 self._add(known.get(key, []), lines)
 
     @property
     def outcome(self) -> ImportedMeters:
         refused, ignored = (sorted(each, key=lambda x: x.line) for each in self.listed.values())
-        return ImportedMeters(counts=self.counts, refused=refused, ignored=ignored)
+        return ImportedMeters(
+            counts=self.counts, refused=refused, ignored=ignored, removals=self.removals
+        )
 
-    def store(self) -> None:
+    def store(self, upload: str) -> None:
         register.add(self.work.session, self.work.actor.utility, self.facts)
         register.set_flags(self.work.session, self.work.actor.utility, self.changed)
-        register.flag_unbooked(self.work.session, self.work.actor.utility, self.places, self.as_of)
+        omissions.flag(self.work.session, self.work.actor.utility, self.rows, self.as_of, upload)
 
     def _refuses_conflict(self, lines: dict[int, Fact]) -> bool:
-        """Refuse all the rows of a meter that the file has in use at two places."""
+        """Refuse the rows of a meter that is in use at two places, unless they are one property."""
         ends = [(x.place, x.removed_on) for x in lines.values() if x.removed_on]
         places = {
             x.place
@@ -63,6 +68,11 @@ class Import:
             if not any(x.read_on and x.read_on <= day and x.place.may_be(at) for at, day in ends)
         }
         if all(one.may_be(other) for one, other in combinations(places, 2)):
+            return False
+        if shared := _shared_place(places):
+            lines.update(
+                {n: x._replace(place=shared) for n, x in lines.items() if x.place in places}
+            )
             return False
         named = ", ".join(map(str, sorted(lines)[:MAX_LINES_NAMED]))
         problem = FieldError(field="number", code="meter_twice", facts={"lines": named})
@@ -82,8 +92,9 @@ class Import:
         after = after or derive([*known, *rows, last])
         if after != before or not is_repeat:
             self.facts += [*rows, last]
-        if after != before and (before or after.removed_on):
+        if after.key in self.flagged or (after != before and (before or after.removed_on)):
             self.changed.append(after)
+        self.removals += bool(after.removed_on) and not (before and before.removed_on)
         self.counts.update("earlier" for _ in earlier)
         if problem := _why_ignored(last, after):
             self._list("ignored", line, last.number, problem)
@@ -96,13 +107,20 @@ class Import:
         self.listed[outcome].append(RefusedMeter(line=line, name=name, problems=[problem]))
 
 
+def _shared_place(places: Collection[Place]) -> Place | None:
+    """Return the house or the plot that has all the places, for a meter that they share."""
+    first = min(places)._replace(snr=0)
+    wider = (first._replace(address=x) for x in (first.address.partition(",")[0], ""))
+    return next((each for each in wider if all(map(each.may_be, places))), None)
+
+
 def _with_known_removal(row: Fact, known: list[Fact]) -> Fact:
-    """Give a row from a file without removals the one that billing sent before."""
+    """Give a row that does not date a removal the one that billing sent before."""
     last = next((each for each in reversed(known) if each.kind == "imported"), None)
     if not (last and last.removed_on and last.place.may_be(row.place)):
         return row
     is_read_since = row.reading and row.read_on and row.read_on > last.removed_on
-    return row if is_read_since else row._replace(removed_on=last.removed_on)
+    return row if is_read_since and not row.removed_on else row._replace(removed_on=last.removed_on)
 
 
 def _why_ignored(row: Fact, meter: Meter) -> FieldError | None:

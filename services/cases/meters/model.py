@@ -54,6 +54,17 @@ class MeterFlag(Base):
     has_conflict: Mapped[bool]
 
 
+class MeterListing(Base):
+    """The latest file that had a meter. An unchanged row adds no fact."""
+
+    __tablename__ = "meter_listing"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    key: Mapped[str] = mapped_column(primary_key=True)
+    as_of: Mapped[date]
+    upload: Mapped[str]
+
+
 class MeterReadingCheck(Base):
     """A reading that was compared for a firm with the one that the register then had."""
 

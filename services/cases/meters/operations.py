@@ -68,7 +68,7 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
         raise InvalidRequest(errors=[FieldError(field="as_of", code="meter_date_ahead")])
     batch = Import(work, replace(_reader(work, mark), as_of=request.as_of), request.rows)
     if not request.dry_run:
-        batch.store()
+        batch.store(request.upload)
         work.record(
             "meters_imported",
             chain=f"utility:{work.actor.utility}",

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from datetime import date
 from typing import Any
 
 from sqlalchemy import (
@@ -15,7 +14,6 @@ from sqlalchemy import (
     Text,
     any_,
     delete,
-    exists,
     func,
     insert,
     literal,
@@ -24,10 +22,10 @@ from sqlalchemy import (
     select,
     text,
 )
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from services.cases.meters.model import MeterFact, MeterFlag
-from services.cases.meters.rules import BOOKED_WITHIN, Fact, Meter, derive
+from services.cases.meters.rules import Fact, Meter, derive
 from services.chassis.norway.same_place import Place
 
 _STORED = (*Fact._fields[:3], *Place._fields, *Fact._fields[4:])
@@ -49,7 +47,7 @@ def lock(session: Session, subject: str) -> None:
 
 def facts_of(session: Session, utility: str, keys: Collection[str]) -> dict[str, list[Fact]]:
     """Return the facts of each known meter, in the order of their recording."""
-    return _facts(session, utility, _is_among(MeterFact.key, keys))
+    return _facts(session, utility, is_among(MeterFact.key, keys))
 
 
 def list_near(
@@ -63,17 +61,20 @@ def list_near(
 
     `without_case` is the number of a case whose facts are left out.
     """
+    return list_meters(session, utility, _near(utility, places, keys), without_case)
+
+
+def _near(utility: str, places: Collection[Place], keys: Collection[str]) -> Select[str]:
     streets = {each.street.street_key for each in places}
-    near = select(MeterFact.key).where(
+    return select(MeterFact.key).where(
         MeterFact.utility == utility,
         or_(
             (MeterFact.plot != literal_column("''"))
-            & _is_among(MeterFact.plot, [each.plot for each in places]),
-            (MeterFact.plot == literal_column("''")) & _is_among(MeterFact.street, streets),
-            _is_among(MeterFact.key, keys),
+            & is_among(MeterFact.plot, [each.plot for each in places]),
+            (MeterFact.plot == literal_column("''")) & is_among(MeterFact.street, streets),
+            is_among(MeterFact.key, keys),
         ),
     )
-    return list_meters(session, utility, near, without_case)
 
 
 def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
@@ -106,7 +107,7 @@ def add(session: Session, utility: str, facts: Sequence[Fact], case_number: str 
 
 def withdraw(session: Session, utility: str, keys: Collection[str], *which: Any) -> int:
     """Delete some facts of these meters, and return their number. Call `refresh` afterwards."""
-    own = MeterFact.utility == utility, _is_among(MeterFact.key, keys)
+    own = MeterFact.utility == utility, is_among(MeterFact.key, keys)
     return len(session.scalars(delete(MeterFact).where(*own, *which).returning(MeterFact.id)).all())
 
 
@@ -129,28 +130,12 @@ def refresh(
     set_flags(session, utility, meters, also_clear=keys)
 
 
-def flag_unbooked(session: Session, utility: str, places: Collection[Place], as_of: date) -> None:
-    """Flag as `unknown` the fitted meters that billing still lacks, at places that its file has."""
-    other = aliased(MeterFact)
-    fitted = select(MeterFact.key).where(
-        (MeterFact.utility == utility) & (MeterFact.kind == "fitted"),
-        MeterFact.recorded_on <= as_of - BOOKED_WITHIN,
-        _is_among(MeterFact.plot, {each.plot for each in places})
-        | _is_among(MeterFact.street, {each.street.street_key for each in places if not each.plot}),
-        ~exists().where(
-            other.utility == utility, other.key == MeterFact.key, other.kind != "fitted"
-        ),
-    )
-    there = (x for x in list_meters(session, utility, fitted) if any(map(x.place.may_be, places)))
-    set_flags(session, utility, [each._replace(conflict="unknown") for each in there])
-
-
 def set_flags(
     session: Session, utility: str, meters: Sequence[Meter], also_clear: Collection[str] = ()
 ) -> None:
     if keys := {*also_clear, *(each.key for each in meters)}:
         session.execute(
-            delete(MeterFlag).filter_by(utility=utility).where(_is_among(MeterFlag.key, keys))
+            delete(MeterFlag).filter_by(utility=utility).where(is_among(MeterFlag.key, keys))
         )
     flags = [
         {"key": x.key, "is_removed": bool(x.removed_on), "has_conflict": bool(x.conflict)}
@@ -174,6 +159,6 @@ def _facts(session: Session, utility: str, which: ColumnElement[bool]) -> dict[s
     return facts
 
 
-def _is_among(column: Any, values: Collection[str]) -> ColumnElement[bool]:
+def is_among(column: Any, values: Collection[str]) -> ColumnElement[bool]:
     among: ColumnElement[bool] = column == any_(literal(list(values), ARRAY(Text)))
     return among

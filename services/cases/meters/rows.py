@@ -12,11 +12,12 @@ from typing import NoReturn
 from services.cases.contract.types.meters import OTHER_UNIT, MeterFactKind, meter_key
 from services.cases.meters.rules import Fact
 from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages.tables import STATUSES
 from services.chassis.norway.cadastral_cells import WrongCadastralCell, read_cadastral, read_whole
 from services.chassis.norway.numbers import AmbiguousNumber
 from services.chassis.norway.places import may_have_label, parse_street, with_flat
 from services.chassis.norway.same_place import Place
-from services.chassis.tables import is_active
+from services.chassis.tables import folded, is_active
 from services.chassis.tables.contents import EMPTY
 from services.chassis.tables.dates import is_stand_in, read_date, read_serial
 from services.chassis.tables.numbers import read_number
@@ -73,7 +74,9 @@ class RowReader:
             _refuse("removed_on", "meter_removed_before_read")
         status = row.get("status", "")
         if not (removed_on or is_active(status)):
-            _refuse("status", "meter_status_unknown", value=status[:MAX_NUMBER])
+            if (folded(status) or status) not in STATUSES:
+                _refuse("status", "meter_status_unknown", value=status[:MAX_NUMBER])
+            removed_on = self.as_of or self.today
         key = meter_key(number)
         return Fact(
             key, number, self.kind, place, reading, read_on, removed_on, self.as_of or self.today

@@ -18,6 +18,14 @@ down_revision = "cases_0085"
 branch_labels = None
 depends_on = None
 
+SCHEMA = """
+CREATE TABLE meter_listing (
+    utility text NOT NULL,
+    key text NOT NULL,
+    as_of date NOT NULL,
+    upload text NOT NULL,
+    CONSTRAINT pk_meter_listing PRIMARY KEY (utility, key))
+"""
 FORMER = """
 CREATE TEMPORARY TABLE former AS
 SELECT utility, key AS number, value AS present
@@ -78,6 +86,11 @@ BATCH = 10_000
 
 
 def upgrade() -> None:
+    op.execute(SCHEMA)
+    convert()
+
+
+def convert() -> None:
     connection = op.get_bind()
     connection.execute(text(FORMER), {"numbers": json.dumps(renumbered())})
     for statement in (RENUMBER, UNSERVED, SNAPSHOTS):

@@ -50,3 +50,15 @@ def test_the_preview_asks_before_it_offers_the_import_and_remembers_the_answer(n
 
     again = upload(tab.open("/malere/import"), rows, "Prøv uten å lagre").text()
     assert ("Hvilken kolonne" in again, "Valgt ved forrige import." in again) == (False, True)
+
+
+def test_the_preview_shows_the_roles_that_a_row_replaces(new_tab):
+    def preview(role):
+        rows = [
+            ["E-post", "Navn", "Orgnr", "Rolle"],
+            ["roller@firma.example", "Ro Lle", 311153056, role],
+        ]
+        return upload(new_tab("administrator", "/brukere/import"), rows, "Prøv uten å lagre")
+
+    preview("leser").press("Gjennomfør importen")
+    assert "Roller: Leser → " in preview("administrator").text("tbody tr")

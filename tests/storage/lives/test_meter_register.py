@@ -224,3 +224,44 @@ def test_only_a_file_that_says_so_takes_a_removal_back(life, columns, cells, is_
     upload(life, f"Målernr;Adresse;{columns}\n1;Lia 1;{cells}\n".encode())
 
     assert (register(life)["1"].removed_on is None) is is_in_use
+
+
+def test_a_meter_that_the_latest_file_has_replaced_is_listed_until_a_file_has_it(life):
+    def listed_after(*rows):
+        upload(life, "\n".join(("Målernr;Adresse", *rows)).encode())
+        return [x.number for x in life.call("staff", ListMeters(conflicts=True)).items]
+
+    assert listed_after("1;Lia 1", "3;Lia 3") == []
+    assert listed_after("2;Lia 1") == ["1"]
+    assert listed_after("1;Lia 1", "2;Lia 1") == []
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "address"),
+    [
+        ("Lia 2;1/1;1", "Lia 2;1/1;2", "Lia 2"),
+        ("Lia 2, H0101;;", "Lia 2, H0201;;", "Lia 2"),
+        ("Lia 2A;1/1;", "Lia 2B;1/1;", "Lia 2B"),
+    ],
+)
+def test_a_meter_that_the_parts_of_a_property_share_is_imported_once(life, first, second, address):
+    upload(life, f"Målernr;Adresse;Matrikkel;Snr\n1;{first}\n1;{second}\n".encode())
+
+    assert look_up(life, address=address, gnr=1, bnr=1) == "1"
+
+
+def test_a_status_without_a_date_removes_a_meter_by_the_first_export_that_has_it(life):
+    content = "Målernr;Adresse;Status\n1;Lia 1;Nedtatt\n".encode()
+
+    assert [upload(life, content, f"&as_of=2026-0{n}-01")["removals"] for n in (6, 7)] == [1, 0]
+    assert str(register(life)["1"].removed_on) == "2026-06-01"
+
+
+def test_a_wrong_answer_about_the_removal_is_undone_by_the_right_one(life):
+    for column, is_removed in ((3, True), (0, False)):
+        upload(
+            life,
+            "Målernr;Adresse;Montert\n1;Lia 1;1.1.2020\n".encode(),
+            f"&column=removed_on:{column}",
+        )
+        assert bool(register(life)["1"].removed_on) is is_removed

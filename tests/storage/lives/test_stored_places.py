@@ -45,7 +45,7 @@ def migrate(life, monkeypatch, as_in_0_5):
     life.town.portal.sql("cases", as_in_0_5)
     with life.town.portal.owner("cases").begin() as connection:
         monkeypatch.setattr(migration, "op", SimpleNamespace(get_bind=lambda: connection))
-        migration.upgrade()
+        migration.convert()
 
 
 def test_a_search_finds_every_spelling_of_a_street(life):

@@ -63,6 +63,8 @@ class ImportMeters(Command[ImportedMeters]):
     """That of the whole file. By default these rows decide."""
     as_of: Day | None = None
     """The day on which billing exported the rows; by default today."""
+    upload: Annotated[str, Field(max_length=64), OneLine] = ""
+    """The same for every batch of one file."""
 
 
 class ListMeters(Query[MeterPage]):

@@ -45,14 +45,14 @@ METER_COLUMNS = ColumnSpec(
             *("bolignummer", "bolignr", "bruksenhetsnummer", "bruksenhetsnr", "bruksenhet"),
             *("leilighetsnummer", "leilighetsnr", "leilighet", "leilnr", "hnr"),
         ],
-        "kommunenr": ["kommunenummer", "kommunenr", "knr"],
+        "kommunenr": ["kommunenummer", "kommunenr", "knr", "kommnr", "komnr", "kommune"],
         "gnr": [
             *("gardsnummer", "gardsnr", "gnr", "gnrbnr", "gbnr", "matrikkel", "matrikkelnr"),
             *("matrikkelnummer", "gnrbnrfnr", "gnrbnrfnrsnr", "eiendom"),
         ],
         "bnr": ["bruksnummer", "bruksnr", "bnr"],
         "fnr": ["festenummer", "festenr", "fnr"],
-        "snr": ["seksjonsnummer", "seksjonsnr", "snr"],
+        "snr": ["seksjonsnummer", "seksjonsnr", "snr", "seksjon"],
         "reading": [
             *("nymalerstand", "nystand"),
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),
@@ -69,7 +69,7 @@ METER_COLUMNS = ColumnSpec(
             *("nedtattdato", "nedtatt", "nedtaksdato", "utgattdato", "utgatt", "demontertdato"),
             *("demontert", "fjernetdato", "fjernet", "removedon"),
         ],
-        "status": ["malerstatus", "malarstatus", "status", "aktiv", "ibruk"],
+        "status": ["malerstatus", "malarstatus", "status", "aktiv", "ibruk", "tilstand"],
     },
     required=["number"],
     contents={
@@ -107,6 +107,8 @@ class ImportedMeters(Message):
     counts: dict[MeterOutcome, int]
     refused: list[RefusedMeter]
     ignored: list[RefusedMeter] = []
+    removals: int = 0
+    """How many meters become removed."""
 
 
 class MeterChoice(Message):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from typing import Any
 
 from services.chassis.db.work import Work
 from services.identity.accounts import user_file
@@ -15,6 +16,7 @@ from services.identity.contract.types.user_import import (
     ImportLine,
     ImportOutcome,
     ImportReport,
+    LineChange,
     LineProblem,
 )
 from services.identity.model.people import Membership, Person
@@ -45,20 +47,24 @@ def _import_rows(work: Work, lines: list[user_file.Line]) -> Iterator[ImportLine
     seen: set[tuple[str, str]] = set()
     for line in lines:
         user, key = line.user, (line.email.lower(), line.user.orgnr if line.user else "")
-        problems = line.problems
-        outcome: ImportOutcome = "refused"
+        result: dict[str, Any] = {"outcome": "refused", "problems": line.problems}
         if user is not None and key in seen:
-            problems = [LineProblem(field="email", code="repeated")]
+            result = _refused("email", "repeated")
         elif user is not None:
             seen.add(key)
-            outcome, problems = _import_user(work, user)
-        yield ImportLine(line=line.number, email=line.email, outcome=outcome, problems=problems)
+            result = _import_user(work, user)
+        yield ImportLine(line=line.number, email=line.email, **result)
 
 
-def _import_user(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[LineProblem]]:
+def _refused(field: str, code: str) -> dict[str, Any]:
+    return {"outcome": "refused", "problems": [LineProblem(field=field, code=code)]}
+
+
+def _import_user(work: Work, user: ImportedUser) -> dict[str, Any]:
+    """Return the fields of the row's result."""
     firm_id = firms.id_of(work.session, user.orgnr, work.actor.utility)
     if firm_id is None:
-        return "refused", [LineProblem(field="orgnr", code="firm_unknown")]
+        return _refused("orgnr", "firm_unknown")
     utility, roles = work.actor.utility, sorted(set(user.roles))
     users.lock_administration(work.session, f"{firm_id}@{utility}")
     person = people.find_by_email(work.session, user.email) or people.create(
@@ -66,19 +72,22 @@ def _import_user(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[Li
     )
     membership = work.session.get(Membership, (person.person_id, firm_id, utility))
     if membership is not None and sorted(membership.roles) == roles:
-        return "unchanged", []
+        return {"outcome": "unchanged"}
     if membership is None and users.has_left(work.session, person.person_id, firm_id, utility):
-        return "refused", [LineProblem(field="email", code="user_removed")]
+        return _refused("email", "user_removed")
     try:
         _ensure_administrator_remains(work, person, firm_id, roles)
     except LastAdministrator:
-        return "refused", [LineProblem(field="roles", code="last_administrator")]
-    new = person.revision == 0
+        return _refused("roles", "last_administrator")
+    new, before = person.revision == 0, "+".join(membership.roles) if membership else ""
     people.join_firm(work.session, person.person_id, firm_id, utility, roles)
     if membership is not None:
         work.session.refresh(membership)
     Account(work, person).publish(utility)
-    return ("new" if new else "changed" if membership is not None else "added"), []
+    if membership is None:
+        return {"outcome": "new" if new else "added"}
+    change = LineChange(field="roles", before=before, after="+".join(roles))
+    return {"outcome": "changed", "changes": [change]}
 
 
 def _ensure_administrator_remains(

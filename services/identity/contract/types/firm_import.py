@@ -10,7 +10,7 @@ from services.chassis.messages import Message
 from services.chassis.norway import Orgnr
 from services.identity.contract.types.firms import NewFirm
 from services.identity.contract.types.trades import TradeCode
-from services.identity.contract.types.user_import import LineProblem
+from services.identity.contract.types.user_import import LineChange, LineProblem
 
 FirmImportOutcome = Literal["new", "changed", "unchanged", "refused"]
 
@@ -29,6 +29,7 @@ class FirmImportLine(Message):
     name: str
     outcome: FirmImportOutcome
     problems: list[LineProblem] = []
+    changes: list[LineChange] = []
 
 
 class FirmImportReport(Message):

@@ -35,6 +35,14 @@ class LineProblem(BaseModel):
     facts: dict[str, Any] = {}
 
 
+class LineChange(Message):
+    """A stored value that a row replaces. Roles and trades are codes, joined by `+`."""
+
+    field: str
+    before: str
+    after: str
+
+
 class ImportLine(Message):
     """The outcome of importing one user. `line` is the row's line number in the file."""
 
@@ -43,6 +51,7 @@ class ImportLine(Message):
     """The email address as written in the file; empty if it is invalid."""
     outcome: ImportOutcome
     problems: list[LineProblem] = []
+    changes: list[LineChange] = []
 
 
 class ImportReport(Message):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from typing import Any
 
 from services.chassis.db.work import Work
 from services.chassis.messages import InvalidRequest
@@ -16,12 +17,12 @@ from services.identity.contract.types.firm_import import (
     FirmImportReport,
     ImportedFirm,
 )
-from services.identity.contract.types.user_import import LineProblem
+from services.identity.contract.types.user_import import LineChange, LineProblem
 from services.identity.firms import firm_file
 from services.identity.firms.firm_record import profile_of
 from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.people.caller import ensure_not_on_hold
-from services.identity.store import utilities
+from services.identity.store import firms, utilities
 
 
 def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
@@ -50,22 +51,36 @@ def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
 def _import_rows(work: Work, lines: list[firm_file.Line]) -> Iterator[FirmImportLine]:
     seen: set[str] = set()
     for line in lines:
-        firm, problems = line.firm, line.problems
-        outcome: FirmImportOutcome = "refused"
-        if firm is not None and firm.orgnr in seen:
-            problems = [LineProblem(field="orgnr", code="repeated")]
-        elif firm is not None:
-            seen.add(firm.orgnr)
-            outcome, problems = _import_firm(work, firm)
-        yield FirmImportLine(line=line.number, name=line.name, outcome=outcome, problems=problems)
+        result: dict[str, Any] = {"outcome": "refused", "problems": line.problems}
+        if line.firm is not None and line.firm.orgnr in seen:
+            result["problems"] = [LineProblem(field="orgnr", code="repeated")]
+        elif line.firm is not None:
+            seen.add(line.firm.orgnr)
+            result = _import_firm(work, line.firm)
+        yield FirmImportLine(line=line.number, name=line.name, **result)
 
 
-def _import_firm(work: Work, firm: ImportedFirm) -> tuple[FirmImportOutcome, list[LineProblem]]:
+def _import_firm(work: Work, firm: ImportedFirm) -> dict[str, Any]:
+    """Return the fields of the row's result."""
+    session, utility = work.session, work.actor.utility
     try:
-        chosen = utilities.get(work.session, work.actor.utility).professions
+        chosen = utilities.get(session, utility).professions
         professions = ensure_professions(firm.professions, offered(chosen))
     except InvalidRequest:
-        return "refused", [LineProblem(field="professions", code="literal_error")]
-    profile = profile_of(firm, firm.emails, professions)
-    _, outcome = upsert_imported_firm(work, work.actor.utility, firm.orgnr, profile, approve=True)
-    return outcome, []
+        problem = LineProblem(field="professions", code="literal_error")
+        return {"outcome": "refused", "problems": [problem]}
+    profile, changes = profile_of(firm, firm.emails, professions), []
+    firm_id = firms.id_of(session, firm.orgnr, utility)
+    if known := firms.find(session, firm_id, utility) if firm_id else None:
+        del profile["email_invoice"], profile["email_contact"]  # a file has no column for them
+        changes = [
+            LineChange(field=name.removeprefix("email_"), before=_text(old), after=_text(new))
+            for name, new in profile.items()
+            if (old := getattr(known, name)) != new
+        ]
+    _, outcome = upsert_imported_firm(work, utility, firm.orgnr, profile, approve=True)
+    return {"outcome": outcome, "changes": changes}
+
+
+def _text(value: str | list[str] | None) -> str:
+    return "+".join(value) if isinstance(value, list) else value or ""

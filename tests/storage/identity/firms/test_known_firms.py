@@ -38,6 +38,7 @@ def test_firm_import_is_idempotent(driver: Driver) -> None:
     ]
     again = driver.request(file(MUFFE.replace("Kran", "Krane"), KUM), registrar)
     assert again.counts == {"changed": 1, "unchanged": 1}
+    assert [(x.field, x.after) for x in again.lines[0].changes] == [("name", again.lines[0].name)]
     assert len(driver.published("firm_approved")) == 2
     assert driver.recorded("firms_imported") == [{"new": 2}, {"changed": 1, "unchanged": 1}]
     assert isinstance(driver.refused(file(MUFFE), driver.registrar()), StepUpNeeded)

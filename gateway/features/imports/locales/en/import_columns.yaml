@@ -13,6 +13,7 @@ columns:
   may_be_cut: The last line has fewer cells than the others, so the file may be cut off. Check that the line is whole before you import.
   remembered: Chosen at the last import.
   is_it: Should this column be read as “{field}”?
+  skip: No, do not read it
   which: Which column should be read as “{field}”?
   questions_lead: We are unsure about some columns. Your answers are remembered for files with the same headers.
   answer: Use these answers

@@ -13,6 +13,7 @@ columns:
   may_be_cut: Siste linje har færre celler enn de andre, så filen kan være avkuttet. Sjekk at linjen er hel før du importerer.
   remembered: Valgt ved forrige import.
   is_it: Skal denne kolonnen leses som «{field}»?
+  skip: Nei, ikke les den
   which: Hvilken kolonne skal leses som «{field}»?
   questions_lead: Vi er usikre på noen kolonner. Svarene blir husket for filer med de samme overskriftene.
   answer: Bruk svarene

@@ -13,6 +13,7 @@ columns:
   may_be_cut: Siste linje har færre celler enn dei andre, så fila kan vere avkutta. Sjekk at linja er heil før du importerer.
   remembered: Vald ved førre import.
   is_it: Skal denne kolonnen lesast som «{field}»?
+  skip: Nei, ikkje les henne
   which: Kva kolonne skal lesast som «{field}»?
   questions_lead: Vi er usikre på nokre kolonnar. Svara blir hugsa for filer med dei same overskriftene.
   answer: Bruk svara

@@ -36,6 +36,7 @@ meters:
   seen_on: Read or seen in use on
   save_correction: Save the correction
   first_only: The list has only the first {number} rows. Correct them, and try again.
+  removals: "Meters that are marked as removed: {number}"
   waiting: To check
   problem: What to check
   subject: Case or meter
@@ -66,7 +67,7 @@ meters:
     in_use: The meter is reported as removed, but billing has it in use.
     removed: The meter is reported as in use, but billing has it as removed.
     reading: The case and billing have different final readings.
-    unknown: A case has reported a meter that billing does not know. The number may be wrong in either.
+    unknown: Billing does not have this meter at the place. It may have been removed, or a number may be wrong.
   fact:
     imported: Imported
     corrected: Corrected
@@ -144,7 +145,7 @@ field:
   meter_columns_differ: Differs from the address or the cadastral number in the same row.
   meter_municipality: Municipality {number} is not in your zones. After a merger, the gnr. may be new too.
   meter_date_ahead: The date is in the future.
-  meter_status_unknown: "\"{value}\" does not say that the meter is in use. Give its date of removal, or leave the column out."
+  meter_status_unknown: “{value}” does not say whether the meter is in use. Write “Active” or “Removed”.
   meter_numbers_several: The cell has several numbers. Give each meter a row.
   meter_plot_invalid: "\"{value}\" is not a cadastral number such as 164/123. The spreadsheet may have turned it into a date."
   meter_job_repeated: The same old or new meter has already gone to billing from {value}. Correct the number if this is another job. Save it unchanged only if it needs another line.

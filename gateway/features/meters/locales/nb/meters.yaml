@@ -36,6 +36,7 @@ meters:
   seen_on: Avlest eller sett i bruk
   save_correction: Lagre rettelsen
   first_only: Listen viser bare de første {number} radene. Rett dem, og prøv igjen.
+  removals: "Målere som merkes som nedtatt: {number}"
   waiting: Til kontroll
   problem: Hva som må sjekkes
   subject: Sak eller måler
@@ -66,7 +67,7 @@ meters:
     in_use: Måleren er meldt nedtatt, men fakturasystemet har den i bruk.
     removed: Måleren er meldt i bruk, men fakturasystemet har den som nedtatt.
     reading: Saken og fakturasystemet har ulik sluttstand.
-    unknown: En sak har meldt en måler som fakturasystemet ikke kjenner. Nummeret kan være feil ett av stedene.
+    unknown: Fakturasystemet har ikke denne måleren på stedet. Den kan være tatt ned, eller et nummer kan være feil.
   fact:
     imported: Importert
     corrected: Rettet
@@ -144,7 +145,7 @@ field:
   meter_columns_differ: Stemmer ikke med adressen eller matrikkelnummeret i samme rad.
   meter_municipality: Kommune {number} er ikke i sonene deres. Etter en sammenslåing kan også gårdsnummeret være nytt.
   meter_date_ahead: Datoen er fram i tid.
-  meter_status_unknown: «{value}» sier ikke at måleren er i bruk. Oppgi når den ble tatt ned, eller velg bort kolonnen.
+  meter_status_unknown: "«{value}» sier ikke om måleren er i bruk. Skriv «Aktiv» eller «Nedtatt»."
   meter_numbers_several: Cellen har flere numre. Gi hver måler sin rad.
   meter_plot_invalid: «{value}» er ikke et matrikkelnummer som 164/123. Regnearket kan ha gjort det om til en dato.
   meter_job_repeated: Samme gamle eller nye måler er alt sendt til fakturering fra {value}. Rett nummeret hvis dette er en annen jobb. Lagre uendret bare hvis den skal ha en linje til.

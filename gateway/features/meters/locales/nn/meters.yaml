@@ -36,6 +36,7 @@ meters:
   seen_on: Avlesen eller sett i bruk
   save_correction: Lagre rettinga
   first_only: Lista viser berre dei første {number} radene. Rett dei, og prøv igjen.
+  removals: "Målarar som blir merkte som nedtekne: {number}"
   waiting: Til kontroll
   problem: Kva som må sjekkast
   subject: Sak eller målar
@@ -66,7 +67,7 @@ meters:
     in_use: Målaren er meld nedteken, men fakturasystemet har han i bruk.
     removed: Målaren er meld i bruk, men fakturasystemet har han som nedteken.
     reading: Saka og fakturasystemet har ulik sluttstand.
-    unknown: Ei sak har meldt ein målar som fakturasystemet ikkje kjenner. Nummeret kan vere feil ein av stadene.
+    unknown: Fakturasystemet har ikkje denne målaren på staden. Han kan vere teken ned, eller eit nummer kan vere feil.
   fact:
     imported: Importert
     corrected: Retta
@@ -144,7 +145,7 @@ field:
   meter_columns_differ: Stemmer ikkje med adressa eller matrikkelnummeret i same rad.
   meter_municipality: Kommune {number} er ikkje i sonene dykkar. Etter ei samanslåing kan òg gardsnummeret vere nytt.
   meter_date_ahead: Datoen er fram i tid.
-  meter_status_unknown: «{value}» seier ikkje at målaren er i bruk. Oppgi når han vart teken ned, eller vel bort kolonnen.
+  meter_status_unknown: "«{value}» seier ikkje om målaren er i bruk. Skriv «Aktiv» eller «Nedtatt»."
   meter_numbers_several: Cella har fleire nummer. Gi kvar målar si rad.
   meter_plot_invalid: «{value}» er ikkje eit matrikkelnummer som 164/123. Reknearket kan ha gjort det om til ein dato.
   meter_job_repeated: Same gamle eller nye målar er alt send til fakturering frå {value}. Rett nummeret om dette er ein annan jobb. Lagre uendra berre om han skal ha ei linje til.

@@ -177,7 +177,7 @@ COLUMNS = [  # headers and cells after the number; what is read; the candidates 
         {"reading": "1500"},
         {"read_on": [2], "removed_on": [2]},
     ),
-    ("Tilstand;Stand", "God;1500", {"reading": "1500"}, {}),
+    ("Standard;Stand", "God;1500", {"reading": "1500"}, {}),
     ("Fnr", "00000000001", {}, {"fnr": [2]}),
     ("Eiendom", "Solgløtt borettslag", {}, {"gnr": [2]}),
     ("Eiendom", "12345", {}, {"gnr": [2]}),
@@ -238,9 +238,12 @@ def test_a_reading_and_its_date_come_from_the_same_year():
 
 @pytest.mark.parametrize("status", ["Nedtatt", "Ikke aktiv", "På lager", "0"])
 def test_only_a_status_that_says_so_is_imported_as_in_use(status):
-    assert read(b"Meter number;Address;Status\n1;Vei 1;I bruk").removed_on is None
+    header = "Målernr;Adresse;Status\n2;Vei 2;I bruk\n"
+    rows = read_all(f"{header}1;Vei 1;{status}".encode())
+
+    assert [each.removed_on for each in rows] == [None, date(2026, 12, 30)]
     with pytest.raises(InvalidRequest):
-        read(f"Målernr;Adresse;Status\n2;Vei 2;Aktiv\n1;Vei 1;{status}".encode())
+        read(f"{header}1;Vei 1;Sanert".encode())
 
 
 @pytest.mark.parametrize("dates", ["Avlest dato", "Dato 2026"])

@@ -32,9 +32,11 @@ _ABBREVIATIONS = {
     "dr": "doktor",
     "prof": "professor",
 }
-_WORD_AND_ENDING = re.compile(
-    rf"([^\W\d_]{{2,60}})(?:[ .-]{{1,2}}({'|'.join(_PREFIXES)})(?![^\W\d_]))?\.?", re.IGNORECASE
+_BEFORE_ENDING = re.compile(
+    rf"(?<=[^\W\d_]{{2}})[ .-]{{1,2}}(?=(?:{'|'.join(_PREFIXES)})(?![^\W\d_]))", re.IGNORECASE
 )
+_NAME = re.compile(r"([^\W\d_]{2,}(?:\0[^\W\d_]+)*)\.?")
+"""A word, with the endings that a NUL has joined to it."""
 _VARIABLE = re.compile(
     rf"{_ENDING.pattern}|^(?:{'|'.join({*_ABBREVIATIONS, *_ABBREVIATIONS.values()})})$|[^a-z]|aa|oe"
 )
@@ -70,10 +72,10 @@ def with_street_keys(text: str) -> str:
     """
 
     def key_of(found: re.Match[str]) -> str:
-        words = [word.lower() for word in found.groups() if word]
+        words = found[1].lower().split("\0")
         return f" {street_key(words)}# " if _VARIABLE.search("".join(words)) else found[0]
 
-    return " ".join(_WORD_AND_ENDING.sub(key_of, text).split())
+    return " ".join(_NAME.sub(key_of, _BEFORE_ENDING.sub("\0", text)).split())
 
 
 def street_keys_in(text: str) -> list[str]:

@@ -29,6 +29,7 @@ from services.chassis.transport.raw_consumer import RawQueueConsumer
 
 log = logger(__name__)
 MAX_PAUSE_SECONDS = 1.0
+DISK_FULL = "53100"
 OUTAGE_SECONDS = 10.0
 """After this long without a database, the consumer returns its events and stops consuming.
 
@@ -159,18 +160,31 @@ class EventConsumer(SharedExtension):
                     break
                 if clock.monotonic() - since > OUTAGE_SECONDS and not self.paused:
                     self.paused = True
-                    self.container.spawn_managed_thread(self._resume_with_database)
+                    self.container.spawn_managed_thread(
+                        lambda: self._resume_with_database(delivery)
+                    )
                 eventlet.sleep(pause)
                 pause = min(pause * 2, MAX_PAUSE_SECONDS)
             else:
                 return True
         return False
 
-    def _resume_with_database(self) -> None:
+    def _resume_with_database(self, returned: Delivery) -> None:
         log.warning("consumer_paused", queue=self.queue.name)
-        while not self._finished and not is_database_up():
+        while not self._finished and not (is_database_up() and self._has_space_for(returned)):
             eventlet.sleep(MAX_PAUSE_SECONDS)
         self.paused = False
+
+    def _has_space_for(self, returned: Delivery) -> bool:
+        """Try the event itself, since a full disk still allows reads and some small writes.
+
+        The inbox discards the broker's copy afterwards.
+        """
+        try:
+            self.handler.take(returned.envelope, redelivered=returned.is_redelivered)
+        except DatabaseUnavailable as outage:
+            return getattr(getattr(outage.__cause__, "orig", None), "pgcode", "") != DISK_FULL
+        return True
 
 
 class ExpressConsumer(EventConsumer):

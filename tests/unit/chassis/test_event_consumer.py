@@ -7,6 +7,7 @@ from unittest.mock import Mock
 
 import eventlet
 import pytest
+from sqlalchemy.exc import OperationalError
 
 from services.chassis import clock
 from services.chassis.transport import event_consumer
@@ -121,6 +122,22 @@ def test_a_long_database_outage_pauses_the_consumer_until_it_is_over(consumer, s
     broker.on_iteration()
     broker.on_iteration()
     assert (subscription.cancel.call_count, subscription.consume.call_count) == (1, 1)
+
+
+def test_a_full_disk_pauses_the_consumer_although_the_database_answers(
+    consumer, sleep, monkeypatch
+):
+    broker, full = consumer.queue_consumer, DatabaseUnavailable()
+    full.__cause__ = OperationalError("", None, Mock(pgcode="53100"))
+    monkeypatch.setattr(event_consumer, "is_database_up", lambda: True)
+    consumer.handler.take.side_effect = full
+    sleep.side_effect = lambda _: clock.monotonic() > 15 and broker.on_iteration()
+    deliver(consumer, message("a", 1))
+
+    consumer.handler.take.side_effect, paused = [full, full, None], []
+    sleep.side_effect = lambda _: paused.append(consumer.paused)
+    consumer.container.spawn_managed_thread.call_args.args[0]()
+    assert (paused, consumer.paused) == ([True, True], False)
 
 
 def test_dead_letters_are_counted_twice_a_minute(consumer, sleep):

@@ -45,7 +45,7 @@ services:
   # Caddy obtains certificates automatically, for which ports 80 and 443 must be reachable.
   proxy:
     <<: *container
-    image: caddy:2.11.2
+    image: caddy:2.11.4
     env_file: [{ path: "${SITE:?}/checksums/proxy.env", required: false }]
     ports: ["80:80", "443:443"]
     volumes:
@@ -57,19 +57,22 @@ services:
     restart: unless-stopped
     networks: { edge: {}, outside: { ipv4_address: 172.30.78.2 } }
 
-  # The same major version as Debian 12, which the tests and the tools image's pg_dump use.
+  # The same major version as Debian 13, whose pg_dump is in the tools image. Each major version has its own folder in the volume.
   postgres:
     <<: *container
-    image: postgres:15.18-bookworm
+    image: postgres:17.12-trixie
     env_file: [{ path: "${SITE:?}/checksums/postgres.env", required: false }]
+    entrypoint: [sh, /etc/postgres-start.sh, docker-entrypoint.sh]
     command: [postgres, -c, max_connections=120, -c, log_min_duration_statement=2s, -c, shared_buffers=256MB]
     environment:
+      PGDATA: /var/lib/postgresql/data/17
       POSTGRES_PASSWORD_FILE: /run/site/password
       POSTGRES_INITDB_ARGS: >-
         --auth=scram-sha-256 --encoding=UTF8 --locale=C.UTF-8
         --locale-provider=icu --icu-locale=nb-NO --data-checksums
     volumes:
       - databases:/var/lib/postgresql/data
+      - ./postgres/start.sh:/etc/postgres-start.sh:ro
       - ${SITE:?}/postgres/password:/run/site/password:ro
       - ${SITE:?}/postgres/databases.sql:/docker-entrypoint-initdb.d/databases.sql:ro
     healthcheck:
@@ -84,10 +87,11 @@ services:
   # RABBITMQ_TAG is for a site whose volume is newer than the tested version; start.sh refuses to downgrade it.
   rabbitmq:
     <<: *container
-    image: rabbitmq:${RABBITMQ_TAG:-4.2.5}
+    image: rabbitmq:${RABBITMQ_TAG:-4.3.6}
     env_file: [{ path: "${SITE:?}/checksums/rabbitmq.env", required: false }]
     entrypoint: [sh, /etc/rabbitmq/start.sh, /var/lib/rabbitmq/mnesia, docker-entrypoint.sh]
     command: [rabbitmq-server]
+    environment: { RABBITMQ_MNESIA_BASE: /var/lib/rabbitmq/4.3 }
     hostname: rabbitmq
     volumes:
       - messages:/var/lib/rabbitmq
@@ -107,7 +111,7 @@ services:
   # gateway's gRPC port has none either and cannot be bound separately, so only the holders of the S3 key are on its network.
   s3:
     <<: *container
-    image: chrislusf/seaweedfs:4.18
+    image: chrislusf/seaweedfs:4.21
     env_file: [{ path: "${SITE:?}/checksums/s3.env", required: false }]
     command:
       - server
@@ -351,7 +355,6 @@ services:
   # docker compose run --rm --no-deps follow VA-2026-000001
   follow:
     <<: *tool
-    build: { context: .., dockerfile: deploy/images/Containerfile, target: tools }
     image: entreprenorportalen.invalid/tools
     entrypoint: [python, -m, deploy.follow]
     env_file: [{ path: "${SITE:?}/env/follow.env", format: raw }]
@@ -381,7 +384,7 @@ services:
 
   prometheus:
     <<: *container
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.3
     env_file: [{ path: "${SITE:?}/checksums/prometheus.env", required: false }]
     volumes:
       - ./prometheus:/etc/prometheus:ro
@@ -392,7 +395,7 @@ services:
   # Mails each alarm to ALARMS_TO.
   alertmanager:
     <<: *container
-    image: prom/alertmanager:v0.28.1
+    image: prom/alertmanager:v0.33.1
     env_file: [{ path: "${SITE:?}/checksums/alertmanager.env", required: false }]
     command: [--config.file=/etc/alertmanager/site.json]
     volumes: ["${SITE:?}/alertmanager/site.json:/etc/alertmanager/site.json:ro"]
@@ -402,7 +405,7 @@ services:
   # The dashboard, reachable only from the host: http://127.0.0.1:3000, user admin.
   grafana:
     <<: *container
-    image: grafana/grafana:12.0.0
+    image: grafana/grafana:13.2.3
     env_file: [{ path: "${SITE:?}/checksums/grafana.env", required: false }]
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/site/password

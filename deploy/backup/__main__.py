@@ -3,6 +3,7 @@
 SUPERUSER_URL, OBJECT_STORE, SPOOL_DIR and LIFELINE_DIR locate the data, and BACKUPS the backups.
 The two folders are optional, because replicated gateways share theirs with no other process.
 The portal can run during a backup or a check, but must be stopped for a restore.
+`restore-databases NAME` fills only the databases, when a site moves to a new PostgreSQL server.
 """
 
 from __future__ import annotations
@@ -68,14 +69,9 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     """
     server, store = Server.at(os.environ["SUPERUSER_URL"]), store_from(os.environ["OBJECT_STORE"])
     backup = backups.find(name)
-    if users := databases.connected_clients(server):
-        raise StillRunning(
-            f"Stop the portal first; these clients are connected: {', '.join(users)}."
-        )
-    contents = _restore_to_temporary(server, backup)
-    differing = databases.differences(backup.contents, contents)
-    if differing:
-        return f"Nothing was replaced: verification failed for {', '.join(differing)}.", False
+    contents, failure = _verified(server, backup)
+    if failure:
+        return failure, False
     lost = stored_files.restore(backups.objects, store, backup.files)
     for database in DATABASES:
         databases.swap_in(server, database)
@@ -92,6 +88,26 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     return "\n".join(
         [*lines, *(f"missing or damaged in the backup: {key}" for key in lost)]
     ), not lost
+
+
+def restore_databases(backups: Backups, name: str) -> tuple[str, bool]:
+    """Fill a new server from a backup that the old one has just given. Return as `restore` does."""
+    server, backup = Server.at(os.environ["SUPERUSER_URL"]), backups.find(name)
+    contents, failure = _verified(server, backup)
+    for database in () if failure else DATABASES:
+        databases.swap_in(server, database)
+    return failure or f"Moved {_summary(contents)}; 0 differences.", not failure
+
+
+def _verified(server: Server, backup: Backup) -> tuple[dict[str, databases.Contents], str]:
+    """Restore under temporary names. Return the contents, and a message if they differ."""
+    if users := databases.connected_clients(server):
+        raise StillRunning(
+            f"Stop the portal first; these clients are connected: {', '.join(users)}."
+        )
+    contents = _restore_to_temporary(server, backup)
+    differing = ", ".join(databases.differences(backup.contents, contents))
+    return contents, differing and f"Nothing was replaced: verification failed for {differing}."
 
 
 def check(backups: Backups, name: str) -> tuple[str, bool]:
@@ -155,6 +171,8 @@ def main(arguments: list[str]) -> int:
                 message, succeeded = save(backups, datetime.now(UTC)), True
             case ["restore", *name] if len(name) < 2:
                 message, succeeded = restore(backups, "".join(name))
+            case ["restore-databases", only]:
+                message, succeeded = restore_databases(backups, only)
             case ["check", *name] if len(name) < 2:
                 message, succeeded = check(backups, "".join(name))
             case _:

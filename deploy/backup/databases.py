@@ -8,7 +8,7 @@ from pathlib import Path
 from psycopg2.sql import SQL, Identifier
 
 from deploy.postgres.roles import DATABASES, create_database_statement, grant_statements
-from deploy.postgres.server import Connection, Server, rows
+from deploy.postgres.server import Connection, ProgramFailed, Server, rows
 
 Contents = dict[str, list[str]]
 """Table name -> its row count and the sum of its row hashes."""
@@ -82,7 +82,12 @@ def restore_to_temporary(server: Server, database: str, file: Path) -> Contents:
     temporary = _temporary_name(database)
     drop_temporary(server, database)
     server.execute("postgres", create_database_statement(database, called=temporary))
-    server.run("pg_restore", "--exit-on-error", f"--dbname={temporary}", str(file))
+    try:
+        server.run("pg_restore", f"--dbname={temporary}", str(file))
+    except ProgramFailed as failure:
+        # From version 17, pg_restore begins with a setting that earlier servers do not have.
+        if not ('"transaction_timeout"' in str(failure) and str(failure).endswith("restore: 1")):
+            raise
     with server.connected(temporary) as connection:
         return contents(connection)
 

@@ -43,5 +43,13 @@ def override(site: Mapping[str, str]) -> dict[str, Any]:
             "postgres": {"command": ["postgres", *(f"--{each}" for each in postgres)]},
             # It pauses scanning during a reload, instead of holding the signatures twice.
             "clamav": {"command": ["clamd", "--config-file=/etc/clamav/clamd-small.conf"]},
+            # Loading new signatures to test them would take as much memory as the scanner.
+            "freshclam": {
+                "command": [
+                    "freshclam",
+                    "--daemon",
+                    "--config-file=/etc/clamav/freshclam-small.conf",
+                ]
+            },
         }
     }

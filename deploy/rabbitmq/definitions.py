@@ -106,6 +106,17 @@ def definitions(passwords: dict[str, str]) -> dict[str, Any]:
             }
             for name, user in USERS.items()
         ],
+        # RabbitMQ 4.3.6 does not start with a topic permission for an exchange that it lacks.
+        "exchanges": [
+            {
+                "name": CALLS,
+                "vhost": "/",
+                "type": "topic",
+                "durable": True,
+                "auto_delete": False,
+                "arguments": {},
+            }
+        ],
         "topic_permissions": [
             {
                 "user": name,

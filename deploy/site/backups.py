@@ -17,8 +17,8 @@ from deploy.images.site_size import left_out
 from deploy.images.trial import USER
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
-from deploy.site import starting
-from deploy.site.compose import RUN, compose
+from deploy.site import servers, starting
+from deploy.site.compose import RUN, compose, run_tool
 from deploy.site.folder import SiteFolder
 from services.chassis.objects.folder import SUFFIX
 
@@ -32,12 +32,6 @@ _REPLACED = ".replaced"
 NO_COPY = "The backups are not copied off this host until you run `site copy-backups`."
 _NAME_PARENT = " --from names the folder that holds the dated backups and `objects`."
 _NOT_COPIED = "The backups could not be copied to"
-
-
-def run_tool(site: SiteFolder, *arguments: str) -> None:
-    """Run the backup tool. A plain `compose run` may recreate the database under the portal."""
-    compose(site, "up", "--detach", "--wait", "--no-recreate", "postgres")
-    compose(site, *RUN, "--no-deps", "backup", *arguments)
 
 
 def backup(site: SiteFolder, *arguments: str) -> None:
@@ -196,8 +190,8 @@ def restore(
         os.chown(path, USER, USER, follow_symlinks=False)
     starting.build(site)
     compose(site, "stop")
-    servers = ["postgres", *({"s3"} - set(left_out(site.settings)))]
-    compose(site, "up", "--detach", "--wait", *servers)
+    servers.make_room(site)
+    compose(site, "up", "--detach", "--wait", "postgres", *({"s3"} - set(left_out(site.settings))))
     replaced = list(site.backups.rglob(f"*{_REPLACED}"))
     try:
         compose(site, *RUN, "backup", "restore", chosen[-1])

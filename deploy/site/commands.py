@@ -16,7 +16,7 @@ from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import PRIVATE_MODE
 from deploy.site import backups, starting
-from deploy.site.compose import RUN, compose
+from deploy.site.compose import RUN, compose, run_tool
 from deploy.site.folder import DEFAULT_BACKUPS, DEFAULT_CRON_FILE, SiteFolder
 from deploy.site.instructions import instructions
 from deploy.site.questions import QUESTIONS, ask
@@ -48,6 +48,7 @@ def arguments() -> argparse.ArgumentParser:
     add = command("up", help="start the site, or apply a change to site.env").add_argument
     add("--force", action="store_true", help="start although a restore has failed")
     command("upgrade", help="take a backup, pull the newest release and start it")
+    command("update", help="fetch security updates for the images, and start them")
     command("backup", help="take a backup now")
     add = command("copy-backups", help="copy every backup off the host").add_argument
     add("destination", help="a folder, or USER@HOST:FOLDER")
@@ -147,8 +148,11 @@ def run(site: SiteFolder, chosen: argparse.Namespace, rest: list[str]) -> int:
         case "up":
             with site.locked():
                 starting.up(site, force=chosen.force)
+        case "update":
+            with site.locked():
+                starting.update(site)
         case "upgrade":
-            backups.run_tool(site)
+            run_tool(site)
             starting.upgrade(site)
         case "backup":
             backups.backup(site, *rest)

@@ -20,6 +20,12 @@ def compose(site: SiteFolder, *command: str) -> None:
     subprocess.run(_docker("compose", *command), cwd=DEPLOY, env=_environment(site), check=True)
 
 
+def run_tool(site: SiteFolder, *arguments: str) -> None:
+    """Run the backup tool. A plain `compose run` may recreate the database under the portal."""
+    compose(site, "up", "--detach", "--wait", "--no-recreate", "postgres")
+    compose(site, *RUN, "--no-deps", "backup", *arguments)
+
+
 def docker_output(site: SiteFolder, *command: str) -> str | None:
     """Return what a `docker` command prints, or None if it fails or hangs. Raises CannotStart."""
     try:

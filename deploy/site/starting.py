@@ -1,4 +1,4 @@
-"""`site up` and `site upgrade`.
+"""`site up`, `site update` and `site upgrade`.
 
 The steps of an upgrade are in `up`, because the `upgrade` that starts it is the earlier release's.
 """
@@ -17,6 +17,7 @@ from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import ROOT
 from deploy.local.processes import SERVICES
+from deploy.site import servers
 from deploy.site.compose import compose, docker_output
 from deploy.site.folder import COMMAND, SiteFolder
 
@@ -46,6 +47,8 @@ def up(site: SiteFolder, *, force: bool = False) -> None:
         # Earlier code may not understand what the migrations write. Emergencies still get through.
         users = (*SERVICES, *RELAYS, "documents-inspector")
         compose(site, "stop", *(name for name in users if name not in unused))
+        if servers.are_outdated(site):
+            servers.move(site)
     compose(site, "up", "--detach")
     now = time.time()
     site.remember(running=code, release=version(), started=facts.get("started", now), last_up=now)
@@ -55,6 +58,14 @@ def up(site: SiteFolder, *, force: bool = False) -> None:
     elif notes := upgrade_notes(facts.get("release", LAST_UNRECORDED)):
         echo(f"{notes}\n\nThe portal was stopped for the migrations. The other steps are yours.")
         echo("To go back, see `Upgrade and roll back` in docs/deployment.md.")
+
+
+def update(site: SiteFolder) -> None:
+    """Fetch the security updates for the present release's images, and start them."""
+    compose(site, "pull", "--ignore-buildable")
+    compose(site, "--profile", "tools", "build", "--pull", "--no-cache")
+    up(site)
+    site.remember(updated=time.time())
 
 
 def build(site: SiteFolder) -> str:

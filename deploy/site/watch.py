@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import smtplib
 import ssl
@@ -27,7 +28,7 @@ from deploy.site.validation import validate
 
 HOUR = 3600
 MAX_BACKUP_AGE, REPEAT_AFTER = 26 * HOUR, 24 * HOUR
-MAX_SIGNATURE_AGE = 7 * 24 * HOUR
+MAX_SIGNATURE_AGE, MAX_IMAGE_AGE = 7 * 24 * HOUR, 30 * 24 * HOUR
 STARTUP_SECONDS = 180
 MAX_DISK_USE = 0.85
 READY_AT = {"gateway": GATEWAY_PORT} | dict.fromkeys(
@@ -53,7 +54,8 @@ def watch(site: SiteFolder, *, test_mail: bool) -> int:
     if not site.facts.get("started") or site.is_locked:
         echo("Nothing was checked: the site has not been started, or is starting now.")
         return 0
-    problems = dict([*_settings(site), *_backups(site), *_disks(site), *_processes(site)])
+    checks = _settings, _backups, _updates, _disks, _processes
+    problems = dict(each for check in checks for each in check(site))
     if site.facts.get("awaits_restore"):
         problems = {"restore": "The restore has not finished. Run `site restore` again."}
     newest = "".join(site.backup_names[-1:]) or "none yet"
@@ -92,6 +94,12 @@ def _backups(site: SiteFolder) -> Iterator[Problem]:
         yield "files", f"Files that are missing or damaged in the portal: {len(missing)}. {advice}"
 
 
+def _updates(site: SiteFolder) -> Iterator[Problem]:
+    """An upgrade does not count, since its build uses the cached Debian packages."""
+    if time.time() - site.facts.get("updated", site.facts["started"]) > MAX_IMAGE_AGE:
+        yield "update", "The images have had no security updates for 30 days. Run `site update`."
+
+
 def _disks(site: SiteFolder) -> Iterator[Problem]:
     volumes = (docker_output(site, "info", "--format={{.DockerRootDir}}") or "").strip()
     named = (site.root, site.backups, volumes or "/", site.facts.get("copy_to") or site.root)
@@ -121,6 +129,15 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
         for name in ["gateway"] if failing is None else failing.split():
             yield name, f"{name} is not ready. Read `site compose logs {name}`."
     yield from _signatures(site)
+    yield from _dead_letters(site)
+
+
+def _dead_letters(site: SiteFolder) -> Iterator[Problem]:
+    listing = ("rabbitmqctl", "list_queues", "--silent", "name", "messages")
+    queues = docker_output(site, "compose", "exec", "-T", "rabbitmq", *listing) or ""
+    for name, count in re.findall(r"^(\w{1,40})\.dead\t([1-9]\d{0,9})$", queues, re.M):
+        advice = "See deploy/runbook/DeadLetters.md."
+        yield f"dead {name}", f"Events that {name} has not handled: {count}. {advice}"
 
 
 def _signatures(site: SiteFolder) -> Iterator[Problem]:

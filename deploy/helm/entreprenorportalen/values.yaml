@@ -179,8 +179,8 @@ postgres:
   enabled: true
   # At least 3, or 1 for a trial without failover. With 2, losing either instance would block all writes.
   instances: 3
-  # The major version must be that of pg_dump in the tools image.
-  image: ghcr.io/cloudnative-pg/postgresql:15.18-standard-bookworm
+  # Not newer than pg_dump in the tools image.
+  image: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
   storage: { size: 20Gi, className: "" }
   resources:
     requests: { cpu: "1", memory: 2Gi }
@@ -200,7 +200,7 @@ rabbitmq:
   enabled: true
   # An odd number. The operator cannot reduce it. Above 1, the RPC queues are quorum queues, so set 1 for an existing single node.
   replicas: 3
-  image: rabbitmq:4.2.5-management
+  image: rabbitmq:4.3.6-management
   storage: { size: 10Gi, className: "" }
   resources:
     requests: { cpu: 500m, memory: 1Gi }

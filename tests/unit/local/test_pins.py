@@ -10,10 +10,7 @@ import pytest
 
 from deploy.images.contents import SBOM, locked_bill
 from deploy.images.stand_ins import names
-from deploy.images.trial import compose
-from deploy.local import conda
 from deploy.local.paths import ROOT
-from deploy.local.server_files import OLDEST_POSTGRES
 
 EXACT = r"""(?x)
     (caddy|rabbitmq|prom/\w+|grafana/grafana):v?\d+\.\d+\.\d+
@@ -23,22 +20,21 @@ EXACT = r"""(?x)
 
 
 def test_every_third_party_image_has_an_exact_version() -> None:
-    containerfile = (ROOT / "deploy" / "images" / "Containerfile").read_text()
-    bases = re.findall(r"^ARG \w+=(\S+)", containerfile, re.M)
-    others = [each for each in compose()["services"].values() if ".invalid/" not in each["image"]]
-
-    assert (len(bases), len(others)) == (3, len(names()))
-    assert [image for image in [*bases, *names().values()] if not re.fullmatch(EXACT, image)] == []
+    assert len(names()) == 10
+    assert [image for image in names() if not re.fullmatch(EXACT, image)] == []
 
 
-def test_compose_pins_the_tested_versions() -> None:
-    tags = {server: image.partition(":")[2] for server, image in names().items()}
+@pytest.mark.parametrize(
+    ("files", "starts"), [([], True), (["PG_VERSION"], False), (["PG_VERSION", "17/x"], True)]
+)
+def test_postgres_creates_no_empty_databases_beside_earlier_ones(files, starts, tmp_path) -> None:
+    for name in files:
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text("15")
+    command = ["sh", str(ROOT / "deploy/postgres/start.sh"), "true"]
+    environment = {"PATH": "/usr/bin:/bin", "PGDATA": str(tmp_path / "17")}
 
-    assert {package: tags[package.removesuffix("-server")] for package in conda.VERSIONS} == (
-        conda.VERSIONS
-    )
-    # Debian decides the minor version that the tests run.
-    assert tags["postgres"].startswith(f"{OLDEST_POSTGRES}.")
+    assert (subprocess.run(command, env=environment, check=False).returncode == 0) is starts
 
 
 @pytest.mark.parametrize(

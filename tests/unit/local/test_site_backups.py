@@ -388,3 +388,24 @@ def test_virus_signatures_over_a_week_old_are_reported(mails, monkeypatch, days,
 
     assert commands.main(["watch"]) == alarms
     assert ["virus signatures" in each for each in mails] == [True] * alarms
+
+
+def test_images_without_updates_for_a_month_are_reported_until_the_update(mails):
+    facts = Path("site/site.json")
+    facts.write_text(
+        json.dumps(json.loads(facts.read_text()) | {"updated": time.time() - 31 * 86400})
+    )
+
+    assert [commands.main([each]) for each in ("watch", "update", "watch")] == [1, 0, 0]
+    assert "security updates" in mails[0]
+
+
+@pytest.mark.parametrize(("count", "alarms"), [(0, 0), (2, 1)])
+def test_dead_letters_are_reported(mails, monkeypatch, count, alarms):
+    queues, docker = f"cases.events\t7\ncases.dead\t{count}\n", watch.docker_output
+    monkeypatch.setattr(
+        watch, "docker_output", lambda *args: queues if "list_queues" in args else docker(*args)
+    )
+
+    assert commands.main(["watch"]) == alarms
+    assert ["cases has not handled: 2" in each for each in mails] == [True] * alarms

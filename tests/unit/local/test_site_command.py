@@ -29,7 +29,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("docker", "git", "portal"):
         (tmp_path / name).write_text(
             f'#!/bin/sh\necho {name} "$@" >> {tmp_path}/calls\n'
-            'case "$*" in *"ps --services"*) echo $RUNNING;; '
+            'case "$*" in *"ps --services"*) echo $RUNNING;; *"{{.Image}}"*) echo $POSTGRES;; '
             '*"${FAILS:-none}"*) exit 3;; esac\nexit $STATUS\n'
         )
         (tmp_path / name).chmod(0o755)
@@ -107,7 +107,7 @@ def test_up_on_a_site_of_0_4_stops_the_services_and_prints_the_steps(capsys):
     Path("site/site.json").write_text(json.dumps({"backups": str(Path("backups").resolve())}))
     commands.main(["up"])
 
-    build, stop, up = calls()[1:]
+    build, stop, _, up = calls()[1:]
     assert (build, up) == ("--profile tools build", "up --detach")
     assert {"cases", "documents", "documents-inspector"} <= {*stop.split()} - {"gateway"}
     printed = capsys.readouterr().out
@@ -158,3 +158,35 @@ def test_an_upgrade_needs_a_backup_first(
     monkeypatch.setenv("FAILS", "backup" if status else "none")
     assert commands.main(["upgrade"]) == status
     assert [each.split()[-1] for each in Path("calls").read_text().splitlines()] == endings
+
+
+@pytest.mark.parametrize("fails", ["none", "--no-deps backup", "restore-databases"])
+def test_an_earlier_database_server_is_replaced_only_after_a_backup(monkeypatch, fails):
+    init(*FLAGS)
+    Path("site/site.json").write_text(json.dumps({"backups": str(Path("backups").resolve())}))
+    Path("backups/2027-01-05T010000").mkdir()
+    Path("backups/2027-01-05T010000/contents.json").write_text("{}")
+    monkeypatch.setenv("POSTGRES", "postgres:15.18-bookworm")
+    monkeypatch.setenv("FAILS", fails)
+    commands.main(["up"])
+
+    steps = ("--no-deps backup", "stop postgres", "restore-databases 2027-01-05T010000")
+    made = calls()
+    order = [
+        next(step for step in steps[::-1] if step in x) for x in made if any(map(x.count, steps))
+    ]
+    assert order == list(steps[:1] if "backup" in fails else steps)
+    assert ("up --detach" in made) is (fails == "none")
+    facts = json.loads(Path("site/site.json").read_text())
+    assert bool(facts.get("awaits_restore")) is (fails == "restore-databases")
+
+
+def test_an_update_fetches_every_image_and_package_again():
+    init(*FLAGS)
+    commands.main(["up"])
+    calls()
+    commands.main(["update"])
+
+    pull, build, *_, up = calls()
+    assert (pull, up) == ("pull --ignore-buildable", "up --detach")
+    assert build == "--profile tools build --pull --no-cache"

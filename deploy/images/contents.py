@@ -16,8 +16,11 @@ from urllib.parse import quote
 from deploy.local.paths import ROOT
 
 SBOM = ROOT / "sbom.cdx.json"
-SITE_PACKAGES = "opt/portal/.venv/lib/python3.11/site-packages"
+DEBIAN = "var/lib/dpkg/status"
+PYTHON = "opt/portal/.venv/lib/python3.*/site-packages/*.dist-info/METADATA"
 FRONTEND = "opt/portal/node_modules/.package-lock.json"
+LISTINGS = DEBIAN, PYTHON, FRONTEND
+"""The files of an image that list its packages."""
 
 
 def bill_of_materials(root: Path, name: str) -> dict[str, Any]:
@@ -60,14 +63,14 @@ Found = Iterator[tuple[str, str, str]]
 
 
 def _debian(root: Path) -> Found:
-    for paragraph in (root / "var/lib/dpkg/status").read_text().split("\n\n"):
+    for paragraph in (root / DEBIAN).read_text().split("\n\n"):
         facts = HeaderParser().parsestr(paragraph)
         if "installed" in str(facts["Status"]).split():
             yield "deb/debian", str(facts["Package"]), str(facts["Version"])
 
 
 def _python(root: Path) -> Found:
-    for file in (root / SITE_PACKAGES).glob("*.dist-info/METADATA"):
+    for file in root.glob(PYTHON):
         facts = HeaderParser().parsestr(file.read_text())
         yield "pypi", str(facts["Name"]), str(facts["Version"])
 

@@ -1,104 +1,122 @@
-"""A Docker-compatible engine for hosts without Docker: podman in its own network namespace.
-
-Its containers have no outside network access in either direction.
-"""
+"""A Docker Engine of its own for `make images`, with its own data folder and socket."""
 
 from __future__ import annotations
 
+import json
 import os
-import shutil
 import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
-from threading import Event, Thread
+from tempfile import TemporaryDirectory
+from typing import Any
 
+from deploy.local import conda, debian
 from deploy.local.failure import CannotStart
+from deploy.local.other_suites import unpack
 from deploy.local.paths import ROOT
 
-PROGRAMS = ROOT / "var" / "compose"
-"""Where conda-forge's Docker Compose is installed."""
-SETTINGS = """
-[containers]
-default_ulimits = ["nofile=1024:1024", "nproc=800:800"]
-log_driver = "k8s-file"
-[engine]
-runtime = "runc"
-cgroup_manager = "cgroupfs"
-events_logger = "file"
-compat_api_enforce_docker_hub = false
-[network]
-network_backend = "netavark"
-"""
-DOCKER = """#!/bin/sh
-[ "$1" = compose ] || exec podman "$@"
-shift
-# Docker's builder is unavailable. The images are already built, or ON_BUILD provides them.
-[ "$*" = "--profile tools build" ] && exec sh -c "${ON_BUILD:-true}"
-for each; do shift; [ "$each" = --build ] || set -- "$@" "$each"; done
-[ "$1 $2" = "run --rm" ] || exec docker-compose "$@"
-# Unlike Docker, podman's API reports the exit status 0 for a container that removes itself.
-shift 2
-docker-compose run --name "one-off-$$" "$@"
-status=$?
-podman --url "$DOCKER_HOST" rm --ignore --force "one-off-$$" >/dev/null
-exit $status
-"""
-START_TIMEOUT = 20.0
-HEALTH_SECONDS = 2.0
+DATA = conda.cache_folder() / "docker"
+"""The images and the build cache, which later runs use again."""
+START_TIMEOUT = 60.0
+_LEAVES_HOST_ALONE = {"bridge": "none", "iptables": False, "ip6tables": False, "ip-forward": False}
 
 
-def ensure_programs() -> None:
-    """Install Docker Compose from conda-forge if it is missing. Raises CannotStart."""
-    if (PROGRAMS / "bin" / "docker-compose").exists():
-        return
-    if shutil.which("micromamba") is None:
-        raise CannotStart("micromamba is missing: it installs Docker Compose from conda-forge.")
-    command = ["micromamba", "create", "-y", "-q", "-p", str(PROGRAMS), "-c", "conda-forge"]
-    done = subprocess.run([*command, "docker-compose"], capture_output=True, text=True, check=False)
-    if done.returncode != 0:
-        raise CannotStart(f"conda-forge: {done.stderr.strip().splitlines()[-1:]}")
+@dataclass(frozen=True)
+class Engine:
+    environment: dict[str, str]
+    """Points `docker` at this engine."""
+    network: Path
+    """The file of its network namespace."""
+
+    def docker(self, *arguments: str, **options: Any) -> str:
+        """Run `docker` and return its output. Raises CannotStart with the error output."""
+        options = {"env": self.environment, "cwd": ROOT / "deploy", **options}
+        command = ["docker", *arguments]
+        done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
+        if done.returncode != 0:
+            reason = "\n".join(f"{done.stdout}{done.stderr}".strip().splitlines()[-25:])
+            raise CannotStart(f"docker {arguments[0]} failed:\n{reason}")
+        return done.stdout.strip()
 
 
 @contextmanager
-def compose_engine(folder: Path) -> Iterator[dict[str, str]]:
-    """Start podman's Docker API and yield the environment that points `docker compose` at it."""
-    ensure_programs()
-    settings, docker, socket = folder / "engine.conf", folder / "docker", folder / "engine.sock"
-    settings.write_text(SETTINGS)
-    docker.write_text(DOCKER)
-    docker.chmod(0o755)
-    own = {**os.environ, "CONTAINERS_CONF": str(settings), "DISABLE_HC_SYSTEMD": "true"}
-    serve = f"ip link set lo up; exec podman system service --time 0 unix://{socket}"
-    service = subprocess.Popen(["unshare", "--net", "sh", "-c", serve], env=own)
-    stopping = Event()
-    health = Thread(target=_watch_health, args=(own, stopping), daemon=True)
-    try:
-        ends = time.monotonic() + START_TIMEOUT
-        while not socket.exists():
-            if service.poll() is not None or time.monotonic() > ends:
-                raise CannotStart("podman does not serve Docker's API.")
-            time.sleep(0.1)
-        health.start()
-        path = os.pathsep.join([str(folder), str(PROGRAMS / "bin"), os.environ["PATH"]])
-        yield {
-            **os.environ,
-            "PATH": path,
-            "DOCKER_HOST": f"unix://{socket}",
-            "ENGINE_NETWORK": f"/proc/{service.pid}/ns/net",
+def running(*, isolated: bool) -> Iterator[Engine]:
+    """Start the engine, and stop it with its containers on exit. Only one can run at a time.
+
+    An `isolated` engine has its own network namespace, so nothing reaches the outside. The other
+    kind can download packages, but has only the host's network, whose firewall it does not touch.
+    """
+    debian.install(debian.CONTAINERS)
+    with TemporaryDirectory() as made:
+        folder = Path(made)
+        environment = _environment(folder)
+        settings = {
+            "data-root": str(DATA),
+            "exec-root": str(folder / "run"),
+            "pidfile": str(folder / "pid"),
+            "hosts": [environment["DOCKER_HOST"]],
+            "exec-opts": ["native.cgroupdriver=cgroupfs"],
+            **({} if isolated else _LEAVES_HOST_ALONE),
         }
-    finally:
-        stopping.set()
-        service.terminate()
-        service.wait()
+        (folder / "daemon.json").write_text(json.dumps(settings))
+        command = ["dockerd", f"--config-file={folder}/daemon.json"]
+        if isolated:
+            command = [
+                "unshare",
+                "--net",
+                "sh",
+                "-c",
+                'ip link set lo up; exec "$@"',
+                "-",
+                *command,
+            ]
+        with (
+            (folder / "log").open("w") as log,
+            subprocess.Popen(command, env=environment, stdout=log, stderr=log) as daemon,
+        ):
+            try:
+                engine = Engine(environment, Path(f"/proc/{daemon.pid}/ns/net"))
+                _wait_until_ready(engine, daemon, folder / "log")
+                yield engine
+            finally:
+                daemon.terminate()
+        for mounted in (folder / "run" / "netns" / "default", DATA):  # dockerd leaves these
+            subprocess.run(["umount", str(mounted)], capture_output=True, check=False)
 
 
-def _watch_health(environment: dict[str, str], stopping: Event) -> None:
-    """Run the health checks of starting containers, which podman normally leaves to systemd."""
-    while not stopping.wait(HEALTH_SECONDS):
-        listed = ["podman", "ps", "--filter", "health=starting", "--format", "{{.Names}}"]
-        found = subprocess.run(listed, env=environment, capture_output=True, text=True, check=False)
-        for name in found.stdout.split():
-            ask = ["podman", "healthcheck", "run", name]
-            subprocess.run(ask, env=environment, capture_output=True, check=False)
+def _environment(folder: Path) -> dict[str, str]:
+    """Debian 12's and 13's Docker is older than the manual requires, so it comes from testing."""
+    daemon, runtime = (
+        unpack("testing", "docker.io", "docker-buildx"),
+        unpack("trixie", "containerd"),
+    )
+    programs = [root / "usr" / name for root in (daemon, runtime) for name in ("bin", "sbin")]
+    plugins = (
+        daemon / "usr/libexec/docker/cli-plugins/docker-buildx",
+        conda.install("docker-compose") / "bin/docker-compose",
+    )
+    (folder / "cli-plugins").mkdir()
+    for plugin in plugins:
+        (folder / "cli-plugins" / plugin.name).symlink_to(plugin)
+    path = [conda.install("docker-cli") / "bin", *programs, os.environ["PATH"]]
+    return {
+        **os.environ,
+        "PATH": os.pathsep.join(map(str, path)),
+        "DOCKER_CONFIG": str(folder),
+        "DOCKER_HOST": f"unix://{folder}/docker.sock",
+    }
+
+
+def _wait_until_ready(engine: Engine, daemon: subprocess.Popen[bytes], log: Path) -> None:
+    ends = time.monotonic() + START_TIMEOUT
+    while daemon.poll() is None and time.monotonic() < ends:
+        try:
+            engine.docker("info")
+        except CannotStart:
+            time.sleep(0.3)
+        else:
+            return
+    raise CannotStart(f"dockerd did not start:\n{log.read_text()[-1500:]}")

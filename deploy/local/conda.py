@@ -1,4 +1,4 @@
-"""Pinned programs from conda-forge; the servers match compose.yaml. Standard library only."""
+"""Pinned programs from conda-forge. Standard library only."""
 
 import os
 import shutil
@@ -9,13 +9,18 @@ from deploy.local.failure import CannotStart
 from deploy.local.output import long_step
 
 VERSIONS = {"rabbitmq-server": "4.2.5", "seaweedfs": "4.18", "caddy": "2.11.2"}
+"""Servers that tests run outside containers. conda-forge may lack the version of compose.yaml."""
+DOCKER_TOOLS = {"docker-cli": "29.5.2", "docker-compose": "5.5.1"}
 CHART_TOOLS = {
     "kubernetes-helm": "4.2.0",
     "kubernetes-server": "1.34.3",
     "kubernetes-client": "1.34.3",
+    "kubernetes-node": "1.34.3",
     "etcd": "3.4.16",
+    "coredns": "1.8.4",
+    "cni-plugins": "1.3.0",
 }
-"""The programs that check the Helm chart."""
+"""The programs that check and run the Helm chart."""
 RABBITMQ_SERIES = VERSIONS["rabbitmq-server"].rpartition(".")[0]
 READABLE_BY_ALL = 0o022
 """The umask for installation: under root, each server runs as its own user and must read it."""
@@ -37,16 +42,16 @@ def selected_rabbitmq() -> Path | None:
 
 
 def prefer_deployed_rabbitmq() -> None:
-    """Select the RabbitMQ of compose.yaml and the chart, unless `RABBITMQ` is set or micromamba is
+    """Select conda-forge's RabbitMQ 4, unless `RABBITMQ` is set or micromamba is
     missing. Its clusters recover differently from those of Debian's version.
     """
     if shutil.which("micromamba"):
         os.environ.setdefault("RABBITMQ", RABBITMQ_SERIES)
 
 
-def install(package: str) -> Path:
+def install(package: str, version: str = "") -> Path:
     """Return a conda package's prefix, installing it on first use. Raises CannotStart."""
-    version = (VERSIONS | CHART_TOOLS)[package]
+    version = version or (VERSIONS | DOCKER_TOOLS | CHART_TOOLS)[package]
     prefix = cache_folder() / f"{package}-{version}"
     complete = prefix / ".complete"
     if complete.exists():

@@ -113,16 +113,10 @@ GDAL = (Package("gdal-bin", lambda: shutil.which("ogrinfo") is not None),)
 STRACE = (_program("strace"),)
 """strace, for the test that checks that the file stores call fsync."""
 
-CONTAINERS = tuple(map(_program, ("podman", "runc", "debootstrap")))
+CONTAINERS = tuple(map(_program, ("debootstrap", "iptables", "runc")))
 """Tools for building and testing the container images."""
-
-
-NETWORKS = Path("/usr/lib/podman")
-COMPOSE = (
-    *(Package(name, (NETWORKS / name).exists) for name in ("netavark", "aardvark-dns")),
-    Package("iptables", Path("/usr/sbin/iptables").exists),
-)
-"""Podman's network and DNS helpers, which `docker compose` needs to resolve container names."""
+KUBERNETES = (_program("conntrack"), Package("haproxy", HAPROXY.exists))
+"""For kube-proxy, and the load balancer in front of the test cluster."""
 
 
 def missing(packages: tuple[Package, ...]) -> list[str]:

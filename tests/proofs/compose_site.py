@@ -6,9 +6,10 @@ import asyncio
 import ctypes
 import ssl
 import subprocess
+import sys
 from base64 import b64encode
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from email import message_from_bytes, policy
 from pathlib import Path
 from types import SimpleNamespace
@@ -23,12 +24,18 @@ from deploy.clamav.signatures import signature_base
 from deploy.local.paths import ROOT
 from tests.journeys.visitor import Visitor
 from tests.journeys.without_sms import main_job
+from tests.support.servers.daemon import daemon
 from tests.support.waiting import until
 
 HOST = "va.nordvik.test"
 ADMINISTRATOR = "kari@eksempel-vann.no"
 MAIL_HOST, MAIL_PORT = "172.30.78.1", 2587
 """The engine's own address on the Compose network `outside`."""
+SANDBOX = f"http://{MAIL_HOST}:8025"
+REGISTERS = {
+    "REGISTRY_URL": f"{SANDBOX}/enhetsregisteret/api",
+    "ADDRESSES_URL": f"{SANDBOX}/adresser/v1",
+}
 
 
 def answers(authority: trustme.CA) -> list[str]:
@@ -91,6 +98,26 @@ def mail_server(engine: dict[str, str], authority: trustme.CA) -> Iterator[Inbox
         yield inbox
 
 
+def sandbox(folder: Path, **settings: str) -> AbstractContextManager[object]:
+    """Run the providers' stand-ins beside the mail server."""
+    environment = {
+        "PYTHONPATH": str(ROOT),
+        "SANDBOX_URL": SANDBOX,
+        "SANDBOX_BIND": MAIL_HOST,
+        "TWILIO_ACCOUNT_SID": "unused",
+        "TWILIO_AUTH_TOKEN": "unused",
+    }
+    (folder / "sandbox").mkdir()
+    command = [sys.executable, "-m", "deploy.sandbox"]
+    return daemon(command, folder / "sandbox", environment | settings, (MAIL_HOST, 8025))
+
+
+def signatures_script() -> str:
+    """Return a shell command that writes test signatures, since freshclam can download none."""
+    base = b64encode(signature_base()).decode()
+    return f"cd /data/signatures; cp /etc/clamav/*.ndb .; echo {base} | base64 -d > daily.cud"
+
+
 def run_main_job(engine: dict[str, str], inbox: Inbox, invitation: str) -> str:
     """Take a case to its decision at the gateway's own port, and return its number."""
 
@@ -98,9 +125,7 @@ def run_main_job(engine: dict[str, str], inbox: Inbox, invitation: str) -> str:
         command = ["docker", "compose", *arguments]
         return subprocess.check_output(command, cwd=ROOT / "deploy", env=engine, **options)
 
-    base = b64encode(signature_base()).decode()  # freshclam can download none
-    script = f"cd /data/signatures; cp /etc/clamav/*.ndb .; echo {base} | base64 -d > daily.cud"
-    compose("run", "--rm", "-T", "freshclam", "sh", "-c", script)
+    compose("run", "--rm", "-T", "freshclam", "sh", "-c", signatures_script())
     compose("restart", "clamav")
     addresses = compose("exec", "-T", "gateway", "hostname", "-I").decode().split()
     [gateway] = [each for each in addresses if each.startswith("172.30.78.")]

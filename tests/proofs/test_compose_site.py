@@ -1,28 +1,27 @@
 """The `site` commands of docs/deployment.md work as written.
 
-They run on Debian's podman without network access, so there is no registry, and the proxy gets no
+They run on Docker Engine without network access, so there is no registry, and the proxy gets no
 certificate.
 """
 
 from __future__ import annotations
 
-import json
 import os
 import shlex
 import shutil
 import subprocess
 import sys
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
 import trustme
 
-from deploy.images.build import image, podman, targets
-from deploy.images.engine import compose_engine
-from deploy.images.site_files import compose_services
-from deploy.images.stand_ins import build_stand_ins
+from deploy.images.build import build, host_network_for_builds
+from deploy.images.engine import running
+from deploy.images.stand_ins import build_stand_ins, names
 from deploy.local import debian
 from deploy.local.paths import ROOT
 from tests.proofs import compose_site
@@ -42,20 +41,18 @@ SIGNATURES_MB, HOST_MB = 1300, 600
 
 
 @contextmanager
-def engine(without=()):
+def engine():
     """Yield a folder, and the environment of a host whose site is in it.
 
-    Once a container names one limit, podman raises the others, which a sandbox may forbid.
+    Its builds have no network, so their downloads must be in the engine's cache.
     """
-    debian.install(debian.COMPOSE + debian.RSYNC)
-    build_stand_ins()
-    with folder() as place, compose_engine(place) as environment:
-        own = {"ulimits": {"nproc": 4000, "nofile": {"soft": 16384, "hard": 16384}}}
-        limits = {name: own for name in compose_services() if name not in without}
-        (place / "limits.json").write_text(json.dumps({"services": limits}))
-        environment |= {
+    debian.install(debian.RSYNC)
+    with folder() as place, running(isolated=True) as isolated:
+        (place / "builds.json").write_text(host_network_for_builds())
+        environment = isolated.environment | {
             "SITE": f"{place}/site",
-            "COMPOSE_FILE": f"compose.yaml:{place}/limits.json",
+            "COMPOSE_FILE": f"compose.yaml:{place}/builds.json",
+            "ENGINE_NETWORK": str(isolated.network),
         }
         try:
             yield place, environment
@@ -95,7 +92,8 @@ def memory_mb(environment):
     """Return the proportional set size of each running container's processes."""
     sizes = {}
     for container in compose(environment, "ps", "--quiet").stdout.split():
-        pids = podman("top", container, "hpid").split()[1:]
+        listing = ["docker", "top", container, "-o", "pid"]
+        pids = subprocess.check_output(listing, env=environment, text=True).split()[1:]
         rollups = (Path(f"/proc/{pid}/smaps_rollup").read_text() for pid in pids)
         sizes[container] = sum(int(x.split("\nPss:")[1].split()[0]) for x in rollups) * 1024 / 1e6
     return sizes
@@ -157,39 +155,59 @@ def test_a_small_site_decides_a_case_and_is_restored_on_a_new_host():
         assert "decided_alone" in traced
         assert "Recreate" not in traced
         until(lambda: is_ready(environment), within=120, what="the restored portal")
-    assert {x for x in commands() if x.startswith(SITE)} - typed.tried == {f"{SITE} upgrade"}
+    assert {x for x in commands() if x.startswith(SITE)} - typed.tried == {
+        f"{SITE} upgrade",
+        f"{SITE} update",
+    }
 
 
-def test_a_site_of_the_last_release_upgrades():
+def test_a_large_site_starts_and_passes_doctor():
+    with engine() as (place, environment):
+        site = partial(run_site, ROOT, environment)
+        registers = (f"--set={name}={url}" for name, url in compose_site.REGISTERS.items())
+        site("init", *answers(place), *registers, "--size=large")
+        with compose_site.mail_server(environment, AUTHORITY) as inbox:
+            compose_site.run_main_job(environment, inbox, site("up").split()[-1])
+            with compose_site.sandbox(place):
+                assert "Failed: 0." in Typed(environment, {}).run(f"{SITE} doctor")
+        assert {"prometheus", "lifeline", "s3"} <= {*site("compose", "ps", "--services").split()}
+
+
+def run_site(checkout, environment, *arguments):
+    command = [checkout / "entreprenorportalen", "site", *arguments]
+    return subprocess.check_output(command, env=environment, cwd=checkout, text=True)
+
+
+def test_a_site_of_the_last_release_upgrades_and_goes_back(tmp_path):
     """The release's own `upgrade` runs, with a `git pull` that unpacks this checkout."""
-    for target in targets():
-        podman("tag", image(target), f"{image(target)}:new")
-    retag = "; ".join(f"podman tag {image(x)}:new {image(x)}" for x in targets())
-    try:
-        with engine(without=["export"]) as (place, environment):
-            clone = source.runnable(source.RELEASES[-1], place / "clone")
-            build = "from deploy.images.build import *; build(Path('var'))"
-            subprocess.run([clone / ".venv/bin/python", "-c", build], cwd=clone, check=True)
-            tracked = f"cd {ROOT} && /usr/bin/git ls-files | tar -cT - | tar -xC {clone}"
-            pull = f"rm -r {clone}/services {clone}/gateway {clone}/deploy; {tracked}"
-            (place / "git").write_text(f'#!/bin/sh\ncase "$*" in *pull*) {pull};; esac\n')
-            (place / "git").chmod(0o755)
-            environment["ON_BUILD"] = retag
+    clone = source.runnable(source.RELEASES[-1], tmp_path / "clone")
+    with running(isolated=False) as connected:
+        build_stand_ins(connected, names(clone))
+        build(connected, clone)
+    code = "services gateway deploy"
+    subprocess.run(f"git ls-files | tar -cT - > {tmp_path}/new", shell=True, cwd=ROOT, check=True)  # noqa: S602 - our own paths
+    subprocess.run(["tar", "-cf", tmp_path / "old", "--exclude=.venv", "."], cwd=clone, check=True)
+    unpack = f"cd {clone} && rm -r {code} && tar -xf {tmp_path}/"
+    with engine() as (place, environment):
+        (place / "git").write_text(f'#!/bin/sh\ncase "$*" in *pull*) {unpack}new;; esac\n')
+        (place / "git").chmod(0o755)
+        site = partial(run_site, clone, environment | {"PATH": f"{place}:{environment['PATH']}"})
 
-            def site(*arguments):
-                command = [clone / "entreprenorportalen", "site", *arguments]
-                return subprocess.check_output(command, env=environment, cwd=clone, text=True)
+        def versions():
+            database = site("compose", "exec", "-T", "postgres", "postgres", "--version")
+            broker = site("compose", "exec", "-T", "rabbitmq", "rabbitmqctl", "version")
+            assert "decided_alone" in site("compose", "run", "--rm", "--no-deps", "follow", number)
+            until(lambda: is_ready(environment), within=180, what="the portal")
+            return database.split()[2].partition(".")[0], broker.strip().rpartition(".")[0]
 
-            site("init", *answers(place))
-            with compose_site.mail_server(environment, AUTHORITY) as inbox:
-                number = compose_site.run_main_job(environment, inbox, site("up").split()[-1])
-            upgraded = site("upgrade")
-            assert "Saved" in upgraded
-            assert "When upgrading to 0.6" in upgraded
-            new_code = "import services.chassis.confinement; print(1)"
-            ask = ("exec", "cases", "python", "-c", new_code)
-            assert compose(environment, *ask).stdout
-            assert "decided_alone" in site("compose", "run", "--rm", "follow", number)
-            assert {"grafana", "lifeline", "s3"} <= {*site("compose", "ps", "--services").split()}
-    finally:
-        subprocess.run(["sh", "-c", retag], check=True)
+        site("init", *answers(place))
+        with compose_site.mail_server(environment, AUTHORITY) as inbox:
+            number = compose_site.run_main_job(environment, inbox, site("up").split()[-1])
+        upgraded = site("upgrade")
+        assert "0 differences" in upgraded
+        assert "When upgrading to 0.6" in upgraded
+        assert versions() == ("17", "4.3")
+
+        subprocess.run(["sh", "-c", f"{unpack}old"], check=True)
+        site("restore", "--yes", min(each.name for each in place.glob("backups/2*")))
+        assert versions() == ("15", "4.2")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import httpx
 
-from deploy.images.trial import compose
+from deploy.images.build import compose
 from deploy.local.paths import ROOT
 from deploy.local.ports import assign
 from tests.support.servers.daemon import daemon

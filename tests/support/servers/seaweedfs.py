@@ -9,8 +9,8 @@ from contextlib import contextmanager, suppress
 from ipaddress import IPv4Address
 from pathlib import Path
 
+from deploy.images.build import compose
 from deploy.images.site_files import s3_users, with_own_store
-from deploy.images.trial import compose
 from deploy.local.ports import assign
 from services.chassis.objects import StoreFailed, store_from
 from tests.support import seeded

@@ -1,6 +1,16 @@
 # Values for Traefik's own chart, installed in the namespace `traefik`; see docs/kubernetes.md.
 deployment:
   replicas: 2
+# A lost or drained node must leave one replica.
+topologySpreadConstraints:
+  - topologyKey: kubernetes.io/hostname
+    maxSkew: 1
+    whenUnsatisfiable: DoNotSchedule
+    nodeTaintsPolicy: Honor
+    matchLabelKeys: [pod-template-hash]
+    labelSelector:
+      matchLabels: { app.kubernetes.io/name: traefik }
+podDisruptionBudget: { enabled: true, maxUnavailable: 1 }
 service:
   spec:
     # Retains the client's address, by which the portal limits rates.

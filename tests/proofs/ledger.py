@@ -250,6 +250,12 @@ PROOFS = (
         ("tests/proofs/helm",),
     ),
     Proof(
+        "kubernetes",
+        "on two kubelets, the chart installs, decides a case and restores a backup; a rolling "
+        "upgrade and a lost node lose no confirmed case, and every emergency rings",
+        ("tests/proofs/kubernetes",),
+    ),
+    Proof(
         "slow-tests",
         "the remaining tests that CI leaves out, for their size or for a server, pass",
         ("tests",),

@@ -17,17 +17,19 @@ from tests.journeys.phones import NO_CERTIFICATES, Phones
 from tests.proofs.test_emergencies import ON_CALL, arrival_times, report
 from tests.support.waiting import until
 
-SECONDS_APART = RATE_WINDOW.total_seconds() / (MAX_CALLS * len(ON_CALL)) + 0.5
-"""Above this rate, several reports share a call, which names only the first."""
+SECONDS_PER_CALL = RATE_WINDOW.total_seconds() / MAX_CALLS
+"""Above this rate to one phone, several reports share a call, which names only the first."""
 
 
 class Duty:
     """Reporters, and the people on call, who press 1 in every call."""
 
-    def __init__(self, testbed: Description) -> None:
+    utilities: tuple[str, ...] = tuple(ON_CALL)
+
+    def __init__(self, testbed: Description, first_number: int = 0) -> None:
         self.reports: dict[str, tuple[datetime, Future[datetime]]] = {}
         """When each report was first sent and when it was accepted, by its marker."""
-        self._bed = testbed
+        self._bed, self._first_number = testbed, first_number
         self._next_at = clock.monotonic()
         self._pool = ThreadPoolExecutor(8)
 
@@ -38,10 +40,15 @@ class Duty:
     def report_if_due(self) -> None:
         """Send a report in the background, unless the last one was too recent."""
         if clock.monotonic() >= self._next_at:
-            self._next_at, number = clock.monotonic() + SECONDS_APART, len(self.reports)
-            marker, utility = f"sted-{number}", list(ON_CALL)[number % len(ON_CALL)]
-            sending = self._pool.submit(report, self._bed, utility, marker, 250 * number)
+            self._next_at = clock.monotonic() + SECONDS_PER_CALL / len(self.utilities) + 0.5
+            number = self._first_number + len(self.reports)
+            marker, utility = f"sted-{number}", self.utilities[number % len(self.utilities)]
+            sending = self._pool.submit(self.send, utility, marker, number)
             self.reports[marker] = (clock.now(), sending)
+
+    def send(self, utility: str, marker: str, number: int) -> datetime:
+        """Send a report from a network of its own, and return when it was accepted."""
+        return report(self._bed, utility, marker, 250 * number)
 
     @contextmanager
     def answering(self) -> Iterator[None]:

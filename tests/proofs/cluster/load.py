@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -37,23 +37,25 @@ class Exchange:
     failures: list[str] = field(default_factory=list)
 
 
+def demo_firm(testbed: Description) -> Callable[[], Visitor]:
+    """Log in, and return a function that makes clients of that session."""
+    with Visitor(testbed, compares=False) as admin:
+        admin.log_in_anew(*FIRM_ADMIN)
+    return lambda: Visitor(testbed, cookies=dict(admin.cookies), compares=False)
+
+
 class Load:
     """The firm's clients. With `retries`, a request is repeated with its idempotency key."""
 
-    def __init__(self, testbed: Description, *, retries: bool) -> None:
+    def __init__(self, client: Callable[[], Visitor], *, retries: bool) -> None:
+        self.client = client
+        """Returns a signed-in client with its own keep-alive connection."""
         self.exchanges: list[Exchange] = []
         self.confirmed: dict[str, str] = {}
         """The number of each case whose submission was confirmed, by case id."""
-        self._bed, self._retries = testbed, retries
+        self._retries = retries
         kind = next(kind for kind in map(CaseType, read_types()) if kind.definition.code == TYPE)
         self._values, self._pdf = complete(kind), pdf_fdv_separator()
-        with Visitor(testbed, compares=False) as admin:
-            admin.log_in_anew(*FIRM_ADMIN)
-            self._cookies = dict(admin.cookies)
-
-    def client(self) -> Visitor:
-        """Return a signed-in client with its own keep-alive connection."""
-        return Visitor(self._bed, cookies=dict(self._cookies), compares=False)
 
     @contextmanager
     def running(self, every: float, at_least: int = 0) -> Iterator[None]:

@@ -19,7 +19,7 @@ from services.chassis import clock
 from tests.bench.report import quantile
 from tests.proofs.cluster.duty import Duty
 from tests.proofs.cluster.faults import Fault, chosen
-from tests.proofs.cluster.load import GIVE_UP_SECONDS, Load
+from tests.proofs.cluster.load import GIVE_UP_SECONDS, Load, demo_firm
 from tests.proofs.test_emergencies import print_measurement
 from tests.proofs.test_submissions import STORED, TYPE, Ledgers, assert_each_once
 from tests.support.waiting import until
@@ -99,7 +99,7 @@ def test_service_returns_and_nothing_is_lost_when_any_node_fails(
     testbed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
 ) -> None:
     earlier = dict(ledgers.rows("cases", STORED, type=TYPE))
-    load, duty, outcomes = Load(testbed, retries=True), Duty(testbed), []
+    load, duty, outcomes = Load(demo_firm(testbed), retries=True), Duty(testbed), []
     whole_job(load, ledgers)  # the first inspection loads its libraries
     began = clock.monotonic()
     with duty.answering():

@@ -10,7 +10,7 @@ import pytest
 from deploy.local.cluster.layout import REPLICAS, REPLICATED, replica_name
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.proofs.cluster.load import Load
+from tests.proofs.cluster.load import Load, demo_firm
 from tests.proofs.test_emergencies import print_measurement
 from tests.proofs.test_submissions import STORED, TYPE, Ledgers, assert_each_once
 
@@ -22,7 +22,7 @@ def test_rolling_restart_fails_no_request(
     testbed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
 ) -> None:
     earlier = dict(ledgers.rows("cases", STORED, type=TYPE))
-    load, stops = Load(testbed, retries=False), []
+    load, stops = Load(demo_firm(testbed), retries=False), []
     with load.running(SECONDS_BETWEEN_CASES), load.client() as firm:
         for name in (replica_name(each, number) for each in REPLICATED for number in REPLICAS):
             began = clock.monotonic()

@@ -1,4 +1,4 @@
-"""A real kube-apiserver and etcd on loopback. Nothing schedules or runs pods."""
+"""A real kube-apiserver and etcd. They alone neither schedule nor run pods."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.proofs.helm.release import Manifest, output_of
 from tests.support.servers.daemon import conda_program, daemon
 from tests.support.waiting import until
 
-HOST = "127.0.0.1"
+HOST, SERVICE_ADDRESS = "127.0.0.1", "10.96.0.1"
 
 
 @dataclass(frozen=True)
@@ -69,7 +69,7 @@ class ApiServer:
 
 
 @contextmanager
-def api_server(folder: Path) -> Iterator[ApiServer]:
+def api_server(folder: Path, host: str = HOST) -> Iterator[ApiServer]:
     """Run both servers, with their files in `folder`, until the block ends."""
     port = ports.assign(("etcd", "etcd-peers", "api"), {}, ())
     etcd_url, peers_url = (f"http://{HOST}:{port[name]}" for name in ("etcd", "etcd-peers"))
@@ -80,19 +80,20 @@ def api_server(folder: Path) -> Iterator[ApiServer]:
     ]
     api = [
         str(conda_program("kubernetes-server", "kube-apiserver")),
-        *(f"--etcd-servers={etcd_url}", f"--bind-address={HOST}", f"--secure-port={port['api']}"),
-        *(f"--advertise-address={HOST}", "--endpoint-reconciler-type=none"),
+        *(f"--etcd-servers={etcd_url}", f"--bind-address={host}", f"--secure-port={port['api']}"),
+        *(f"--advertise-address={host}", "--kubelet-preferred-address-types=InternalIP"),
+        f"--endpoint-reconciler-type={'none' if host == HOST else 'lease'}",
         *("--tls-cert-file=server.pem", "--tls-private-key-file=server.pem"),
         *("--client-ca-file=ca.pem", "--anonymous-auth=false"),
         *("--service-account-key-file=server.pem", "--service-account-signing-key-file=server.pem"),
         *(f"--service-account-issuer=https://{HOST}", "--service-cluster-ip-range=10.96.0.0/16"),
         "--allow-privileged",  # so that Pod Security, and nothing else, refuses a privileged pod
     ]
-    server = ApiServer(_write_credentials(folder, f"https://{HOST}:{port['api']}"))
+    server = ApiServer(_write_credentials(folder, host, port["api"]))
     (folder / "etcd").mkdir()
     with (
         daemon(etcd, folder / "etcd", {}, (HOST, port["etcd"])),
-        daemon(api, folder, {}, (HOST, port["api"])),
+        daemon(api, folder, {}, (host, port["api"])),
     ):
         until(
             lambda: server.kubectl("get", "--raw=/readyz").returncode == 0,
@@ -102,10 +103,11 @@ def api_server(folder: Path) -> Iterator[ApiServer]:
         yield server
 
 
-def _write_credentials(folder: Path, url: str) -> Path:
-    authority = trustme.CA()
+def _write_credentials(folder: Path, host: str, port: int) -> Path:
+    authority, url = trustme.CA(), f"https://{host}:{port}"
     authority.cert_pem.write_to_path(folder / "ca.pem")
-    authority.issue_cert(HOST).private_key_and_cert_chain_pem.write_to_path(folder / "server.pem")
+    server = authority.issue_cert(host, SERVICE_ADDRESS)
+    server.private_key_and_cert_chain_pem.write_to_path(folder / "server.pem")
     client = authority.issue_cert("admin.test", common_name="admin")
     client.private_key_and_cert_chain_pem.write_to_path(folder / "client.pem")
     login = {"client-certificate": "client.pem", "client-key": "client.pem"}

@@ -39,7 +39,7 @@ class Engine:
         if done.returncode != 0:
             reason = "\n".join(f"{done.stdout}{done.stderr}".strip().splitlines()[-25:])
             raise CannotStart(f"docker {arguments[0]} failed:\n{reason}")
-        return done.stdout.strip()
+        return str(done.stdout).strip()
 
 
 @contextmanager

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import shutil
 import smtplib
 import ssl
@@ -135,9 +134,10 @@ def _processes(site: SiteFolder) -> Iterator[Problem]:
 def _dead_letters(site: SiteFolder) -> Iterator[Problem]:
     listing = ("rabbitmqctl", "list_queues", "--silent", "name", "messages")
     queues = docker_output(site, "compose", "exec", "-T", "rabbitmq", *listing) or ""
-    for name, count in re.findall(r"^(\w{1,40})\.dead\t([1-9]\d{0,9})$", queues, re.M):
-        advice = "See deploy/runbook/DeadLetters.md."
-        yield f"dead {name}", f"Events that {name} has not handled: {count}. {advice}"
+    for queue, _, count in (line.partition("\t") for line in queues.splitlines()):
+        if queue.endswith(".dead") and count != "0":
+            name, advice = queue.removesuffix(".dead"), "See deploy/runbook/DeadLetters.md."
+            yield f"dead {name}", f"Events that {name} has not handled: {count}. {advice}"
 
 
 def _signatures(site: SiteFolder) -> Iterator[Problem]:

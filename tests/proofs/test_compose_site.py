@@ -184,12 +184,18 @@ def test_a_site_of_the_last_release_upgrades_and_goes_back(tmp_path):
     with running(isolated=False) as connected:
         build_stand_ins(connected, names(clone))
         build(connected, clone)
-    code = "services gateway deploy"
     subprocess.run(f"git ls-files | tar -cT - > {tmp_path}/new", shell=True, cwd=ROOT, check=True)  # noqa: S602 - our own paths
     subprocess.run(["tar", "-cf", tmp_path / "old", "--exclude=.venv", "."], cwd=clone, check=True)
-    unpack = f"cd {clone} && rm -r {code} && tar -xf {tmp_path}/"
     with engine() as (place, environment):
-        (place / "git").write_text(f'#!/bin/sh\ncase "$*" in *pull*) {unpack}new;; esac\n')
+
+        def check_out(name, checkout):
+            (tmp_path / f"{name}.json").write_text(host_network_for_builds(checkout))
+            replace = f"rm -r services gateway deploy && tar -xf {tmp_path}/{name}"
+            return f"cd {clone} && {replace} && cp {tmp_path}/{name}.json {place}/builds.json"
+
+        old, new = check_out("old", clone), check_out("new", ROOT)
+        shutil.copy(tmp_path / "old.json", place / "builds.json")
+        (place / "git").write_text(f'#!/bin/sh\ncase "$*" in *pull*) {new};; esac\n')
         (place / "git").chmod(0o755)
         site = partial(run_site, clone, environment | {"PATH": f"{place}:{environment['PATH']}"})
 
@@ -208,6 +214,6 @@ def test_a_site_of_the_last_release_upgrades_and_goes_back(tmp_path):
         assert "When upgrading to 0.6" in upgraded
         assert versions() == ("17", "4.3")
 
-        subprocess.run(["sh", "-c", f"{unpack}old"], check=True)
+        subprocess.run(["sh", "-c", old], check=True)
         site("restore", "--yes", min(each.name for each in place.glob("backups/2*")))
         assert versions() == ("15", "4.2")

@@ -11,7 +11,7 @@ from pydantic import ValidationError
 
 from gateway.features.cases.operator.case import show_case
 from gateway.features.owners.sending import claim_message, recipient_in
-from gateway.features.staff_cases.typed_case import read_person, read_typed_case
+from gateway.features.staff_cases.typed_case import read_typed_case
 from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import (
     on_refusal,
@@ -90,8 +90,8 @@ async def start_repair_order(request: Request, caller: Notifier) -> Response:
     except (ValidationError, IndexError):
         unknown = FieldError(field=PROPERTY.name, code="property_not_found")
         raise InvalidRequest(errors=[unknown]) from None
-    given = form.texts("kind", "description", "respond_by", "incident") | read_person(form)
-    notice = validate(SendAdvanceNotice, {**given, **recipient_in(form), "property": place})
+    given = form.texts("name", "postal_address", "kind", "description", "respond_by", "incident")
+    notice = form.request(SendAdvanceNotice, {**given, **recipient_in(form), "property": place})
     await claim_message(request, caller, notice.mobile, notice.email)
     case = await with_idempotency_key(caller, form).call(notice)
     return redirect(f"/saker/{case.case_id}")

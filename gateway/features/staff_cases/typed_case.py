@@ -13,14 +13,11 @@ from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
 from gateway.ui.form_fields import read_field, show_field
 from gateway.ui.forms import (
-    PostedForm,
     read_form,
     refused_form,
 )
 from services.cases.contract.operations.zones import GetServiceArea
 from services.cases.contract.types.catalogue import CaseTypeView, FieldView
-from services.chassis.messages import FieldError, InvalidRequest
-from services.chassis.norway import postal_lines
 from services.chassis.norway.places import CadastralNumber, parse
 
 CLIENT = ("owner_name", "owner_address")
@@ -96,12 +93,3 @@ async def read_typed_case(request: Request, caller: Caller, views: list[FieldVie
         for row in numbered if len(served) == 1 else ():
             row["kommunenr"] = served[0]
     return TypedCase(views, values, lookup)
-
-
-def read_person(form: PostedForm) -> dict[str, str]:
-    """Read the name and the postal address. Raises InvalidRequest if it lacks a postcode."""
-    person = form.texts("name", "postal_address")
-    last_lines = "".join(postal_lines(person["postal_address"])[1:])
-    if person["postal_address"] and not any(each.isdigit() for each in last_lines):
-        raise InvalidRequest(errors=[FieldError(field="postal_address", code="postcode_missing")])
-    return person

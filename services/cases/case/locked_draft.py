@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, Self
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.postal_address import ask_about_postcode
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.registered_answers import with_answers, with_client
 from services.cases.contract.events.life import CaseCreated
@@ -81,6 +82,7 @@ class LockedDraft(LockedCase):
         cls, work: Work, case_type: CaseType, name: str, address: str, values: dict[str, Any]
     ) -> Self:
         """Create a person's case with the answers that staff typed. Raises InvalidForm."""
+        ask_about_postcode(work, address)
         person = ClientView(kind="person", name=name, address=address)
         form = with_answers(case_type, {}, with_client(case_type, person, values))
         return cls.begin(work, case_type, NO_FIRM, form=form, addressee=person)

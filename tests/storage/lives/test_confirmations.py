@@ -146,6 +146,13 @@ def area(life):
         yield RegisterCase(type="RORM", channel="paper", received_on=days(0), values=values, **TO)
 
 
+def postcode_missing(life):
+    paper = {"type": "RORM", "channel": "paper", "received_on": days(0)}
+    for address in ("Storgata 5", "Postboks 5003\nBergen"):
+        to = TO | {"postal_address": address}
+        yield RegisterCase(**paper, **to, values={"properties": [PLACE]})
+
+
 def set_roles(life, who, *roles):
     life.do("staff", ChangeStaffRoles(person_id=life.town.people[who], roles=roles))
     life.town.refresh("staff")
@@ -295,7 +302,7 @@ def period_has_ended(life):
 
 
 QUESTIONS = [
-    period_has_ended,
+    *(period_has_ended, postcode_missing),
     *(reversal_appealed, not_granted, orders_cancelled, approval_is_lost, case_held),
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),
     *(before_window, meter_date_early, owner_may_comment, sent_to_firm, quotes_shielded),

@@ -21,12 +21,6 @@ from tests.storage.lives.test_water_left_off import reported
         ("staff", "/priser", {"amount": "12,505"}, "Skriv et beløp fra 0 til 10 millioner"),
         ("staff", "/priser", {"amount": "10000001"}, "Skriv et beløp fra 0 til 10 millioner"),
         ("staff", letters.PATH, {"go": "sent"}, "Kryss av for minst ett brev"),
-        (
-            "staff",
-            "/ny-sak/RORM",
-            {"name": "Pia", "postal_address": "Storgata 1"},
-            "Skriv postnummer og poststed på en egen linje",
-        ),
         ("a", "/sjekk-innmaling", {}, "Velg en fil."),
     ],
 )

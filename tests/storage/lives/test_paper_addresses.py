@@ -1,6 +1,8 @@
-"""A person's address is shielded where it was first written. See docs/paper-cases.md."""
+"""A person's address is checked, and shielded where it was written. See docs/paper-cases.md."""
 
 from __future__ import annotations
+
+import re
 
 import pytest
 
@@ -9,14 +11,14 @@ from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.sent_letters import AcceptSupplement
-from services.cases.contract.operations.staff_cases import CorrectRegistration
+from services.cases.contract.operations.staff_cases import CorrectRegistration, SendAdvanceNotice
 from services.documents.contract.operations import ShieldDocument
 from services.documents.contract.operations.access_requests import (
     AddRequestedDocuments,
     RegisterAccessRequest,
 )
 from services.documents.inspector.inspect_files import inspect_next_file
-from tests.storage.lives.other_cases import TO
+from tests.storage.lives.other_cases import PLACE, TO, days
 from tests.storage.lives.test_paper_cases import SHIELD
 from tests.storage.lives.test_paper_parties import add_document
 from tests.storage.lives.town import ORGNRS
@@ -96,3 +98,28 @@ def test_a_scan_that_is_shielded_with_the_application_cannot_be_released_whole(l
     request_id = others.call(RegisterAccessRequest(subject="Legeerklæringen")).request_id
     request = others.call(AddRequestedDocuments(request_id=request_id, document_ids=[scan]))
     assert [x.whole_release for x in request.documents] == ["forbidden"]
+
+
+def test_every_address_that_staff_type_is_asked_about_if_it_lacks_a_postcode(life):
+    case, to = life.others.register(), TO | {"postal_address": "Storgata 5"}
+    notice = {"property": PLACE, "kind": "leak", "description": "Lekker", "respond_by": days(21)}
+    for request in (
+        CorrectRegistration(case_id=case.case_id, **to, reason="Flyttet", confirmed=[]),
+        SendAdvanceNotice(**to, **notice, confirmed=[]),
+    ):
+        assert life.town.refusal("staff", request) == {"postal_address": "postcode_missing"}
+        life.call("staff", request.model_copy(update={"confirmed": None}))  # as in 0.5
+
+    renamed = CorrectRegistration(case_id=case.case_id, name="Pia Ny", reason="Navn", confirmed=[])
+    assert life.call("staff", renamed).applicant.postal_address == "Storgata 5"
+
+
+def test_an_advance_notice_is_sent_to_a_confirmed_address_without_a_postcode(life):
+    place = {"property.0.address": "164/987"}
+    form = {"name": "Pia", "postal_address": "Cork\nIrland", "kind": "leak", **place}
+    form |= {"description": "Lekker", "respond_by": str(days(21))}
+    page = life.town.post("/nytt-palegg", form)
+    assert "ser ut til å mangle postnummer" in re.search("(?s)<main.*</main>", page.text)[0]
+
+    form["confirmed"] = re.search(r'name="confirmed"\s+value="(.*?)"', page.text)[1]
+    assert life.town.post("/nytt-palegg", form).status_code == 303

@@ -13,7 +13,6 @@ from gateway.features.documents.operator.documents import new_document_page
 from gateway.features.staff_cases.typed_case import (
     TypedCase,
     questions_of,
-    read_person,
     read_typed_case,
     subject_of,
 )
@@ -91,8 +90,7 @@ async def register_application(request: Request, caller: Handler, code: str) -> 
         RegisterCase,
         type=code,
         values=typed.values,
-        **read_person(form),
-        **form.texts("channel", "received_on"),
+        **form.texts("name", "postal_address", "channel", "received_on"),
     )
     return await _attach_scans(request, caller, case)
 
@@ -163,8 +161,7 @@ async def correct_details(request: Request, caller: Handler, case_id: str) -> Re
         CorrectRegistration,
         case_id=case_id,
         values=typed.values,
-        reason=form.text("reason"),
-        **read_person(form),
+        **form.texts("name", "postal_address", "reason"),
     )
     sent = await caller.call(ListLettersToPost(posting="sent", case_id=case_id))
     if any(each.posted_to for each in sent.items):  # staff must consider sending them again

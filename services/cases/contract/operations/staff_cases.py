@@ -90,7 +90,7 @@ class LinkAppeal(Command[CaseView], Versioned):
     """Only take the appeal off the list, and leave the decision as it is."""
 
 
-class SendAdvanceNotice(Command[CaseView]):
+class SendAdvanceNotice(Command[CaseView], Confirmable):
     """Start a repair order with an advance notice to the owner (forvaltningsloven section 16)."""
 
     access = staff("caseworker", "approver", "zone_operator", "duty_officer")

@@ -9,6 +9,7 @@ from services.cases.case import records
 from services.cases.case.form_problems import find_reference_problems
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.postal_address import ask_about_postcode
 from services.cases.case.service_area import find_outside
 from services.cases.catalogue.receipt import format_answer
 from services.cases.catalogue.registered_answers import (
@@ -106,6 +107,8 @@ def correct_registration(request: CorrectRegistration, work: Work) -> CaseView:
     ):
         details["address"] = with_answers(case.type, before, typed)[address]
     row.addressee = person.model_copy(update={k: v for k, v in details.items() if v})
+    if row.addressee.address != person.address:
+        ask_about_postcode(work, row.addressee.address)
     following -= typed.keys()
     renamed = {k: v for k, v in as_client(case.type, row.addressee).items() if k in following}
     form = with_answers(case.type, before, request.values | renamed)

@@ -42,7 +42,7 @@ field:
   already_appealed: The decision is already under appeal. Add this appeal to that case as a document, and handle them together.
   reference_fixed: The case already refers to another case. If that is the wrong one, cancel the registration and register it again.
   answer_decided: A letter from us rests on this answer, so only the name and postal address can be corrected.
-  postcode_missing: Put the postcode and town on a line of their own.
+  postcode_missing: The address seems to have no postcode. Put the postcode and town on a line of their own.
   postal_lines: Write the address on at most four lines.
   case_without_firm: The case has no firm that could hand it over. Contact us, and we can attach you to it.
   tick_answered: Tick the items that are answered.

@@ -42,7 +42,7 @@ field:
   already_appealed: Vedtaket er allerede påklaget. Legg denne klagen til som dokument i den saken, og behandle dem sammen.
   reference_fixed: Saken er alt knyttet til en annen sak. Er det feil sak, annullerer du registreringen og registrerer på nytt.
   answer_decided: Svaret står i et brev fra oss, så bare navn og postadresse kan rettes.
-  postcode_missing: Skriv postnummer og poststed på en egen linje.
+  postcode_missing: Adressen ser ut til å mangle postnummer. Skriv postnummer og poststed på en egen linje.
   postal_lines: Skriv adressen på høyst fire linjer.
   case_without_firm: Saken har ikke noe foretak som kan gi den fra seg. Ta kontakt med oss, så kan vi knytte dere til den.
   tick_answered: Kryss av for punktene som er besvart.

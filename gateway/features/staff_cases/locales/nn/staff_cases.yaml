@@ -42,7 +42,7 @@ field:
   already_appealed: Vedtaket er alt påklaga. Legg denne klaga til som dokument i den saka, og behandle dei saman.
   reference_fixed: Saka er alt knytt til ei anna sak. Er det feil sak, annullerer du registreringa og registrerer på nytt.
   answer_decided: Svaret står i eit brev frå oss, så berre namn og postadresse kan rettast.
-  postcode_missing: Skriv postnummer og poststad på ei eiga linje.
+  postcode_missing: Adressa ser ut til å mangle postnummer. Skriv postnummer og poststad på ei eiga linje.
   postal_lines: Skriv adressa på høgst fire linjer.
   case_without_firm: Saka har ikkje noko føretak som kan gi henne frå seg. Ta kontakt med oss, så kan vi knyte dykk til henne.
   tick_answered: Kryss av for punkta som er svara på.

@@ -112,7 +112,7 @@ class Backups:
         """Return whether every stored file that a complete backup lists is here."""
         try:
             keys = {key for backup in self.whole() for key in backup.files}
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return False
         return all((self.root / "objects" / f"{key}{SUFFIX}").exists() for key in keys)
 

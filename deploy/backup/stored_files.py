@@ -50,7 +50,7 @@ def restore(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) 
             continue
         try:
             _copy(source, target, key, size)
-        except (NoSuchObject, Damaged):
+        except NoSuchObject, Damaged:
             lost.append(key)
     return lost
 

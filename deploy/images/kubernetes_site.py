@@ -147,7 +147,7 @@ def _mail_ports(site: Mapping[str, str]) -> list[int]:
         inbox = json.loads(site["INBOX"])
         imap = [inbox.get("port", IMAPS_PORT)] if inbox.get("host") else []
         return sorted({int(port) for port in (site["SMTP_PORT"], *imap)})
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         raise CannotStart("SMTP_PORT must be a number, and INBOX one line of JSON.") from None
 
 

@@ -30,6 +30,7 @@ SUITES = {
 FROM_TESTING = ("caddy", "rabbitmq", "prometheus", "alertmanager")
 FROM_CONDA = {
     "node:": "nodejs",
+    "python:3.15.": "python",
     "chrislusf/seaweedfs:": "seaweedfs",
     "rabbitmq:4.2.": "rabbitmq-server",
     "traefik:": "traefik",

@@ -7,7 +7,6 @@ import subprocess
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass
-from importlib.util import find_spec
 from pathlib import Path
 
 from deploy.local import apt
@@ -56,7 +55,6 @@ TO_RUN = (
     Package("libmagic1", lambda: ctypes.util.find_library("magic") is not None),
     Package("libheif1", lambda: ctypes.util.find_library("heif") is not None),
     Package("libseccomp2", lambda: ctypes.util.find_library("seccomp") is not None),
-    Package("python3-venv", lambda: find_spec("ensurepip") is not None),
     Package("util-linux", lambda: shutil.which("setpriv") is not None),
 )
 CLUSTER = (
@@ -81,8 +79,8 @@ LETTER_FONTS = (
     Package("fonts-symbola", (FONTS / "ancient-scripts" / "Symbola_hint.ttf").exists),
 )
 """Fallback fonts for letters: most scripts; Chinese, Japanese and Korean; symbols and emoji."""
-NODE = (Package("nodejs", lambda: shutil.which("node") is not None), _program("npm"))
-"""Node.js, which builds the front end of a checkout."""
+SYSTEM_PYTHON = (Package("python3-venv", lambda: any(Path("/usr/lib").glob("python3*/ensurepip"))),)
+"""For the tests that run an earlier release."""
 CHROMIUM = (_program("chromium-headless-shell"),)
 """Headless Chromium, which needs half the CPU time of the full browser."""
 S3_SERVER = (

@@ -46,12 +46,12 @@ class Description:
         return Control(self.control_dir)
 
     @classmethod
-    def read(cls) -> "Description":
+    def read(cls) -> Description:
         """Read the description that `TESTBED` points to. Raises KeyError if it is unset."""
         return cls.read_from(Path(os.environ[VARIABLE]))
 
     @classmethod
-    def read_from(cls, path: Path) -> "Description":
+    def read_from(cls, path: Path) -> Description:
         """Read a description from a JSON file."""
         return cls(**json.loads(path.read_text()))
 

@@ -16,7 +16,7 @@ from deploy.local.paths import ROOT
 
 SHARED = ROOT / "gateway/ui"
 PACKAGES = (ROOT / "package.json", ROOT / "package-lock.json")
-INSTALL = ("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
+INSTALL = ("npm", "ci", "--ignore-scripts", "--engine-strict", "--loglevel=error")
 BUILD = ("npm", "run", "--silent", "build")
 
 
@@ -46,10 +46,10 @@ def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], title:
 def _run(step: Sequence[str]) -> None:
     if shutil.which("npm") is None:
         raise CannotStart(
-            "Node.js with npm is missing: it installs the portal's front-end packages."
+            "Node.js 26 with npm is missing: it installs the portal's front-end packages."
         )
     done = subprocess.run(step, cwd=ROOT, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         output = (done.stderr or done.stdout).strip().splitlines()
-        reason = next(iter(output), "no reason given")
+        reason = " ".join(output[:5]) or "no reason given"
         raise CannotStart(f"{' '.join(step[:3])} failed: {reason}")

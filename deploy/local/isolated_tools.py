@@ -12,11 +12,14 @@ from deploy.local.paths import ROOT
 from deploy.local.venv import digest
 
 
-def program(name: str) -> Path:
-    """Return the path of a tool, installing it from its lock file on first use."""
+def program(name: str, command: str = "") -> Path:
+    """Return the path of a tool, installing it from its lock file on first use.
+
+    `command` is needed if it differs from the name of its package.
+    """
     lock = ROOT / f"requirements-{name}.lock"
     place = ROOT / "var" / f"{name}-{digest(lock)[:12]}"
-    found = place / "bin" / name
+    found = place / "bin" / (command or name)
     if not found.exists():
         echo(f"Installing {name}")
         subprocess.run([sys.executable, "-m", "venv", "--clear", str(place)], check=True)

@@ -24,12 +24,12 @@ class DataFolder:
     root: Path
 
     @classmethod
-    def at(cls, place: str | Path) -> "DataFolder":
+    def at(cls, place: str | Path) -> DataFolder:
         """Resolve a relative path against the checkout, or the current directory if installed."""
         return cls(Path(os.path.normpath((ROOT if IN_CHECKOUT else Path.cwd()) / place)))
 
     @property
-    def cluster(self) -> "DataFolder":
+    def cluster(self) -> DataFolder:
         """The folder of the failover rehearsal, which shares no data with `up`."""
         return DataFolder(self.root / "cluster")
 

@@ -140,7 +140,7 @@ class PostgresServer:
             for statement in grant_statements(database):
                 cursor.execute(statement)
 
-    def _superuser(self, database: str) -> "_Session":
+    def _superuser(self, database: str) -> _Session:
         return _Session(self.host, self.port, database, self.secrets["postgres/postgres"])
 
 
@@ -153,7 +153,7 @@ class _Session:
             " connect_timeout=10"
         )
 
-    def __enter__(self) -> "psycopg2.extensions.cursor":
+    def __enter__(self) -> psycopg2.extensions.cursor:
         try:
             self._connection = psycopg2.connect(self._place)
         except psycopg2.OperationalError as refused:

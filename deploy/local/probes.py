@@ -20,7 +20,7 @@ async def _exchange(host: str, port: int, request: bytes, length: int) -> bytes:
                 return await reader.readexactly(length)
             finally:
                 writer.close()
-    except (OSError, TimeoutError, asyncio.IncompleteReadError):
+    except OSError, TimeoutError, asyncio.IncompleteReadError:
         return b""
 
 
@@ -41,7 +41,7 @@ def listening(port: int) -> Probe:
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
                 _, writer = await asyncio.open_connection(LOOPBACK, port)
-        except (OSError, TimeoutError):
+        except OSError, TimeoutError:
             return False
         writer.close()
         return True

@@ -40,7 +40,7 @@ def running_pid(data: DataFolder) -> int | None:
         return None
     try:
         written = json.loads(data.supervisor.read_text())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     pid = int(written["pid"])
     return pid if _start_time(pid) == written["born"] else None

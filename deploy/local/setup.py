@@ -20,7 +20,7 @@ def prepare(needs: Needs) -> None:
 
     An installed package already has its Python packages and its front end.
     """
-    debian.install(debian.TO_RUN + (debian.NODE if IN_CHECKOUT else ()))
+    debian.install(debian.TO_RUN)
     conda.selected_rabbitmq()
     with ThreadPoolExecutor() as pool:  # pip takes as long as all the rest
         python_packages = (

@@ -37,7 +37,6 @@ CHECKS: tuple[tuple[str | Path, ...], ...] = (
     (PROGRAMS / "ruff", "check", "."),
     (PROGRAMS / "ruff", "format", "--check", "."),
     (PROGRAMS / "mypy", "--strict", "services", "gateway", "deploy"),
-    (PROGRAMS / "lint-imports",),
     ("npm", "run", "--silent", "lint"),
     (PROGRAMS / "pytest", "-q", "tests/architecture"),
 )
@@ -77,7 +76,8 @@ def _environment() -> dict[str, str]:
 
 def check() -> int:
     """Run all checks, one per core, continuing after a failure. Return 1 if any failed."""
-    checks = (*CHECKS, (program("djlint"), "--check", "--quiet", "gateway"))
+    templates = (program("djlint"), "--check", "--quiet", "gateway")
+    checks = (*CHECKS, (program("import-linter", "lint-imports"),), templates)
     run = partial(
         subprocess.run, cwd=ROOT, env=_environment(), stdout=PIPE, stderr=STDOUT, text=True
     )

@@ -5,7 +5,6 @@ import time
 from collections.abc import Awaitable
 from dataclasses import asdict, dataclass
 from pathlib import Path
-from typing import TypeVar
 
 from deploy.local.child import Child, Launch
 from deploy.local.failure import CannotStart
@@ -20,7 +19,6 @@ READY_TIMEOUT = 180.0
 """How long a process may take to start or restart, also on a busy machine."""
 MAX_START_SECONDS = 30 * 60.0
 """Seconds after which a process that is busy but never ready counts as stuck."""
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -68,7 +66,7 @@ class Supervisor:
         if status != 0:
             raise CannotStart(self._failure_message(task, f"failed (status {status})"))
 
-    async def _wait(self, work: Awaitable[T], child: Child, within: float, problem: str) -> T:
+    async def _wait[T](self, work: Awaitable[T], child: Child, within: float, problem: str) -> T:
         """Wait up to `within` seconds, and longer while the instance's processes are busy."""
         began, task = time.monotonic(), asyncio.ensure_future(work)
         try:

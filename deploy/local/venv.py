@@ -16,8 +16,8 @@ from deploy.local.paths import PYTHON, ROOT, VENV
 
 LOCK_TO_RUN = ROOT / "requirements.lock"
 LOCK_TO_TEST = ROOT / "requirements-dev.lock"
-STAMP = VENV / "installed.json"
-MIN_PYTHON = (3, 11)
+STAMP = VENV / f"installed-{sys.implementation.cache_tag}.json"
+"""Names the version of Python, so that another one rebuilds the environment."""
 
 
 def digest(lock: Path) -> str:
@@ -30,8 +30,6 @@ def ensure(*, for_tests: bool) -> None:
 
     The stamp is written last, so a `.venv` without one is incomplete and is rebuilt.
     """
-    if sys.version_info < MIN_PYTHON:
-        raise CannotStart(f"Python 3.11 or newer is needed; this is {sys.version.split()[0]}.")
     if _is_installed(for_tests):
         return
     with _install_lock():
@@ -42,7 +40,7 @@ def ensure(*, for_tests: bool) -> None:
 def _stamp() -> dict[str, str]:
     try:
         return dict(json.loads(STAMP.read_text()))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return {}
 
 
@@ -57,7 +55,7 @@ def _install(lock: Path) -> None:
     if not _stamp() or not PYTHON.exists():
         echo("Building .venv")
         _run(
-            [_interpreter(), "-m", "venv", "--clear", str(VENV)],
+            [sys.executable, "-m", "venv", "--clear", str(VENV)],
             "The virtual environment could not be created",
         )
     STAMP.unlink(missing_ok=True)
@@ -74,17 +72,6 @@ def _install(lock: Path) -> None:
     with long_step(f"Installing Python packages from {lock.name}"):
         _run([*pip, "--require-hashes", "-r", str(lock)], "Python packages could not be installed")
     STAMP.write_text(json.dumps({lock.name: mark}))
-
-
-def _interpreter() -> str:
-    """Return the system's Python if it has this one's version and can create environments.
-
-    Distributions build it with profile-guided optimisation, which pyenv's builds lack.
-    """
-    name = f"python{sys.version_info.major}.{sys.version_info.minor}"
-    system = Path("/usr/bin", name)
-    is_usable = system.exists() and Path("/usr/lib", name, "ensurepip").exists()
-    return str(system) if is_usable else sys.executable
 
 
 def _run(command: list[str], failure_message: str) -> None:

@@ -107,7 +107,7 @@ class Query:
         """Return latitude, longitude and radius in metres, or None if any is missing or invalid."""
         try:
             lat, lon, radius = (float(self._given[name]) for name in ("lat", "lon", "radius"))
-        except (KeyError, ValueError):
+        except KeyError, ValueError:
             return None
         return (lat, lon, radius) if self.numbers_fit("radius") else None
 

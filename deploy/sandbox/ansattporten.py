@@ -144,7 +144,9 @@ async def token(request: Request, world: TheWorld) -> JSONResponse:
             "token_type": "Bearer",
             "expires_in": TOKEN_SECONDS,
             "scope": issued.asked.scope,
-            "id_token": jwt.encode(claims, tokens.key, "RS256", headers={"kid": tokens.kid}),
+            "id_token": jwt.encode(
+                claims, jwt.Key.load(tokens.key, "RS256"), headers={"kid": tokens.kid}
+            ),
             **{name: claims[name] for name in claims.keys() & {"authorization_details"}},
         }
     )
@@ -197,7 +199,7 @@ def _detail(request: Request) -> dict[str, Any]:
         is_valid = (
             detail["type"] == ALTINN_RESOURCE and "urn:altinn:resource:" in detail["resource"]
         )
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         is_valid = False
     if not is_valid:
         raise HTTPException(400, "invalid_authorization_details")

@@ -62,7 +62,7 @@ class SetFault(BaseModel):
     code: int | None = Field(default=None, ge=1, le=99_999)
 
     @model_validator(mode="after")
-    def known(self) -> "SetFault":
+    def known(self) -> SetFault:
         """Reject a fault mode that the target does not support."""
         if not self.targets():
             raise ValueError(f"{self.target} does not support {self.mode}")

@@ -51,7 +51,7 @@ class _Session:
             untagged, result = list(self._run(command[0].upper(), command[1:])), "OK completed"
         except _Refused as refusal:
             untagged, result = [], f"NO {refusal}"
-        except (LookupError, ValueError):
+        except LookupError, ValueError:
             untagged, result = [], "BAD unknown command, wrong state or invalid arguments"
         return b"".join(b"* %b\r\n" % each for each in untagged) + f"{tag} {result}\r\n".encode()
 

@@ -117,7 +117,7 @@ def _part(message: EmailMessage, subtype: str) -> str | None:
         return None
     try:
         return str(part.get_content())[:MAX_TEXT_LENGTH]
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         payload = part.get_payload(decode=True)
         raw = payload if isinstance(payload, bytes) else b""
         return raw.decode("utf-8", errors="replace")[:MAX_TEXT_LENGTH]

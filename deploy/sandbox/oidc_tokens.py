@@ -120,7 +120,7 @@ class Tokens:
             return _unsigned(claims)
         key = _new_key() if wrong in ("unknown-kid", "wrong-key") else self.key
         kid = "unknown" if wrong == "unknown-kid" else self.kid
-        return jwt.encode(claims, key, algorithm="RS256", headers={"kid": kid})
+        return jwt.encode(claims, jwt.Key.load(key, "RS256"), headers={"kid": kid})
 
 
 def _unsigned(claims: dict[str, Any]) -> str:

@@ -41,7 +41,7 @@ class _Server(uvicorn.Server):
     """A uvicorn server without signal handlers, so that shutdown is handled in one place."""
 
     @contextmanager
-    def capture_signals(self) -> Generator[None, None, None]:
+    def capture_signals(self) -> Generator[None]:
         yield
 
 

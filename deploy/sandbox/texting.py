@@ -81,7 +81,7 @@ class Texting:
             callbacks = self._callbacks[sms.carrier]
             answer = await callbacks.ask(hook, parameters)
             verbs = callbacks.read(answer.text) if answer.ok else None
-        except (PortalUnreachable, twiml.NotTwiml):
+        except PortalUnreachable, twiml.NotTwiml:
             verbs = None
         if verbs is None:
             self._ledger.change(sms, status="failed")

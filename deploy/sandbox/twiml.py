@@ -41,7 +41,7 @@ class Gather:
     timeout: float = 5.0
     finish_on_key: str = "#"
     even_when_empty: bool = False
-    prompts: tuple["Verb", ...] = ()
+    prompts: tuple[Verb, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -75,8 +75,7 @@ async def _authenticated(request: Request, world: TheWorld) -> None:
         private = load_pem_private_key(account.private_key.encode(), None)
         claims = jwt.decode(
             token,
-            private.public_key(),  # type: ignore[arg-type] # always an RSA key
-            algorithms=["RS256"],
+            jwt.Key.load(private.public_key(), "RS256"),  # type: ignore[arg-type] # an RSA key
             options={"verify_exp": False, "verify_iat": False, "require": ["iat", "jti"]},
         )
         is_expired = "exp" in claims and claims["exp"] <= claims["iat"]

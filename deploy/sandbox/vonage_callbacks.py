@@ -47,7 +47,7 @@ class VonageCallbacks(Callbacks):
             "jti": token,
             "payload_hash": hashlib.sha256(body.encode()).hexdigest(),
         }
-        signed = jwt.encode(claims, self._secret, algorithm="HS256")
+        signed = jwt.encode(claims, jwt.Key.load(self._secret, "HS256"))
         headers = {"Authorization": f"Bearer {signed}", "Content-Type": "application/json"}
         return hook.url, body, headers
 

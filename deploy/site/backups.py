@@ -51,7 +51,7 @@ def backup(site: SiteFolder, *arguments: str) -> None:
         if destination := site.facts.get("copy_to"):
             failure = f"{_NOT_COPIED} {destination}."
             _copy_again(site, destination)
-    except (CannotStart, subprocess.CalledProcessError):
+    except CannotStart, subprocess.CalledProcessError:
         site.backup_failure.write_text(failure)
         raise
     site.backup_failure.unlink(missing_ok=True)

@@ -85,7 +85,7 @@ async def read_receipt(spool: Spool, services: Services, reference: str, secret:
             progress = await services.call(FollowReport(reference=reference), trace=reference)
     except RemoteRefusal:  # notify has not received the report yet
         return here.model_copy(update={"up_to_date": True})
-    except (CallFailed, TimeoutError):
+    except CallFailed, TimeoutError:
         return here
     return Receipt(
         reference=reference,

@@ -42,7 +42,7 @@ def _lost_period(objects: ObjectStore) -> tuple[datetime, datetime] | None:
         start, end = (datetime.fromisoformat(note[name]) for name in ("backup_at", "at"))
     except NoSuchObject:
         return None
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         log.error("last_restore_unreadable")
         return None
     return start - CLOCK_SKEW, end

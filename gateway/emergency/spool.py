@@ -76,7 +76,7 @@ class Spool:
         """Return a spooled report; None if it is missing or unreadable."""
         try:
             return EmergencyReport.model_validate_json(self._file(reference, "json").read_bytes())
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             return None
 
     def references(self) -> Iterator[str]:
@@ -267,5 +267,5 @@ def instant_of(facts: dict[str, Any] | None) -> datetime | None:
     """Return a marker's `at` timestamp; None if it is missing or invalid."""
     try:
         return datetime.fromisoformat(str((facts or {})["at"]))
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return None

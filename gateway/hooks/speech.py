@@ -85,7 +85,7 @@ class AlarmCall:
             incident = await self.gateway.part(EmergencyLane).acknowledge(
                 self.reference, phone, clock.now()
             )
-        except (CallFailed, OSError):
+        except CallFailed, OSError:
             return await self._again("voice.not_recorded", phone)
         if is_test(self.reference):
             return Prompt(_translate("voice.test_heard"))

@@ -142,7 +142,7 @@ def _age(message: dict[str, Any]) -> timedelta:
     """Return the time since Vonage received the message; zero if that is unknown."""
     try:
         return clock.now() - datetime.fromisoformat(message["timestamp"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return timedelta(0)
 
 

@@ -54,12 +54,11 @@ def _covers(token: str, secret: str, body: bytes, max_age: int) -> bool:
     try:
         claims = jwt.decode(
             token,
-            secret,
-            algorithms=["HS256"],
+            jwt.Key.load(secret, "HS256"),
             options={"require": ["iat", "payload_hash"], "verify_iat": False},
         )
         age = clock.now().timestamp() - float(claims["iat"])
-    except (jwt.PyJWTError, ValueError, TypeError):
+    except jwt.PyJWTError, ValueError, TypeError:
         return False
     seen = hashlib.sha256(body).hexdigest()
     return -FRESH_SECONDS <= age <= max_age and hmac.compare_digest(

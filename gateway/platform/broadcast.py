@@ -7,14 +7,13 @@ state that expires or that a gateway can do without.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from pydantic import BaseModel, ValidationError
 
 from services.chassis.logging import logger
 
 log = logger(__name__)
-Body = TypeVar("Body", bound=BaseModel)
 
 
 class Peers(Protocol):
@@ -30,7 +29,7 @@ class Peers(Protocol):
         """Register a callback for each time that the broker connection is opened."""
 
 
-class Broadcast(Generic[Body]):
+class Broadcast[Body: BaseModel]:
     """One kind of message, identified by its class name. A release ignores unknown names."""
 
     def __init__(self, peers: Peers, kind: type[Body], on_message: Callable[[Body], None]) -> None:

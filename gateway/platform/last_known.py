@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Generic, TypeVar
 
 from gateway.platform.rpc import or_none
 from services.chassis import clock
 
 MAX_WAIT = 1.0
 """Maximum seconds that a page waits for optional data."""
-Answer = TypeVar("Answer")
 
 
-class LastKnown(Generic[Answer]):
+class LastKnown[Answer]:
     """A cached reply that is fetched again after `seconds`, and retained if that fetch fails."""
 
     def __init__(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass, field
-from typing import TypeVar, cast
+from typing import cast
 
 from starlette.requests import Request
 
@@ -15,8 +15,6 @@ from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import Services
 from gateway.settings import GatewaySettings
 from services.chassis.objects import ObjectStore
-
-Part = TypeVar("Part")
 
 
 @dataclass
@@ -40,7 +38,7 @@ class Gateway:
         """Register components, one per class. Called only by `app.build_gateway`."""
         self._parts.update((type(part), part) for part in parts)
 
-    def part(self, kind: type[Part]) -> Part:
+    def part[Part](self, kind: type[Part]) -> Part:
         """Return the registered component of the given class. Raises KeyError."""
         return cast(Part, self._parts[kind])
 

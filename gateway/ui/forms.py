@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import wraps
 from http import HTTPStatus
-from typing import Any, TypeVar
+from typing import Any
 
 from fastapi import Request, Response
 from markupsafe import escape
@@ -52,8 +52,6 @@ _CODE = re.compile(r"([a-z0-9/][!-~]*)?")
 """An id, a choice or a date, and not something that a user has written."""
 _LISTS_OF_CODES = ("untouched", "confirmed", "confirmed_objections", "version_token", "whose")
 
-Model = TypeVar("Model", bound=BaseModel)
-Reply = TypeVar("Reply", bound=BaseModel)
 Handler = Callable[..., Awaitable[Response]]
 
 
@@ -117,7 +115,7 @@ class PostedForm:
         """Return the content of a field's first file; empty if there is none."""
         return b"".join([await file.read() for file in self.files(name)[:1]])
 
-    def request(self, operation: type[Model], values: Mapping[str, Any]) -> Model:
+    def request[Model: BaseModel](self, operation: type[Model], values: Mapping[str, Any]) -> Model:
         """Validate a request, with the form's version and confirmed questions if it takes them."""
         checks: dict[str, Any] = {}
         if issubclass(operation, Versioned):
@@ -166,7 +164,7 @@ async def read_form(request: Request) -> PostedForm:
     return PostedForm(await request.form())
 
 
-async def submit(
+async def submit[Reply: BaseModel](
     request: Request, caller: Caller, operation: type[ServiceRequest[Reply]], /, **values: Any
 ) -> Reply:
     """Validate a form's values and call a service. Submitting the same form twice is idempotent.
@@ -250,7 +248,7 @@ def _described(value: UploadFile | str) -> str:
     return value if isinstance(value, str) else f"{value.filename}:{value.size}"
 
 
-def validate(model: type[Model], values: Mapping[str, Any]) -> Model:
+def validate[Model: BaseModel](model: type[Model], values: Mapping[str, Any]) -> Model:
     """Validate form values against a contract model. Raises InvalidRequest, without the values."""
     try:
         return model.model_validate(values)
@@ -278,7 +276,7 @@ def _is_empty(values: Any, loc: tuple[int | str, ...]) -> bool:
     for part in loc:
         try:
             values = values[part]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             return False
     return values is None or values in ("", [])
 

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from pydantic import BaseModel, Field
 
 from gateway.platform.problem import Problem
 from gateway.platform.session import Caller
 from gateway.ui.forms import FAILURES, problem_for, validate
 from services.chassis.messages import Query
-
-Counted = TypeVar("Counted", bound=BaseModel)
 
 
 class Period(BaseModel):
@@ -20,7 +16,7 @@ class Period(BaseModel):
     since: str = Field(default="", max_length=10)
     until: str = Field(default="", max_length=10)
 
-    async def count(
+    async def count[Counted: BaseModel](
         self, caller: Caller, counting: type[Query[Counted]]
     ) -> tuple[Counted, Problem | None]:
         """Run a statistics query for the period, and return its result and any problem.

@@ -78,6 +78,6 @@ def pause_after(problem: Exception, shortest: float) -> float:
             seconds = float(header)
         else:
             seconds = (parsedate_to_datetime(header) - clock.now()).total_seconds()
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return shortest
     return min(max(seconds, shortest), MAX_SECONDS)

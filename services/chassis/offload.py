@@ -8,12 +8,9 @@ from __future__ import annotations
 import os
 import threading
 from collections.abc import Callable
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from services.chassis.messages import Busy
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 CONCURRENCY = 2
 MAX_PENDING = 50
@@ -30,7 +27,7 @@ def use(runner: Callable[..., Any], slots: Any = None) -> None:
     _run, _slots = runner, slots
 
 
-def outside(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+def outside[**P, T](function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
     """Call a function off the event loop. Raises Busy if 50 calls are already pending."""
     global _waiting, _slots  # noqa: PLW0603 - counts the queue of this process
     if _slots is None:
@@ -48,7 +45,7 @@ def outside(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T
         _waiting -= 1
 
 
-def _at_low_priority(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+def _at_low_priority[**P, T](function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
     """Call a function at low priority. On Linux, pid 0 affects only the calling thread."""
     os.setpriority(os.PRIO_PROCESS, 0, NICENESS)
     return function(*args, **kwargs)

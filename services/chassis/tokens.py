@@ -10,10 +10,9 @@ from __future__ import annotations
 import json
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, Literal, cast, get_args
+from typing import Any, Literal, get_args
 
 import jwt
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from jwt.algorithms import OKPAlgorithm
 
 from services.chassis import clock
@@ -74,10 +73,13 @@ class TokenSigner:
         }
         return jwt.encode(
             claims,
-            cast(Ed25519PrivateKey, OKPAlgorithm.from_jwk(key)),
-            algorithm="EdDSA",
+            _loaded(key),
             headers={"kid": key["kid"], "typ": TYPE},
         )
+
+
+def _loaded(key: dict[str, Any]) -> jwt.Key:
+    return jwt.Key.load(OKPAlgorithm.from_jwk(key), "EdDSA")
 
 
 class TokenVerifier:
@@ -120,7 +122,7 @@ class TokenVerifier:
         kid = str(header.get("kid", ""))
         if kid not in self._known and clock.monotonic() - self._reread_at > REREAD_SECONDS:
             self._reread_at = clock.monotonic()
-            self._known = {key["kid"]: OKPAlgorithm.from_jwk(key) for key in _keys(self._path)}
+            self._known = {key["kid"]: _loaded(key) for key in _keys(self._path)}
         if kid not in self._known:
             raise TokenRefused("unknown key")
         return self._known[kid]

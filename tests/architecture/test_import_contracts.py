@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 import shutil
 import subprocess
-import sys
 from configparser import ConfigParser
 from pathlib import Path
 
 import pytest
 
+from deploy.local import isolated_tools
 from tests.architecture.checks.sources import ROOT
 
 COLOUR = re.compile(r"\x1b\[\d+m")
@@ -92,7 +92,7 @@ def contracts() -> dict[str, str]:
 
 def lint(folder: Path) -> tuple[int, str]:
     """Run import-linter in a folder; return its exit status and output."""
-    program = Path(sys.executable).with_name("lint-imports")
+    program = isolated_tools.program("import-linter", "lint-imports")
     done = subprocess.run(
         [program, "--no-cache"],
         cwd=folder,

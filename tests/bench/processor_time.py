@@ -34,6 +34,6 @@ def by_process(testbed: Description) -> dict[str, float]:
 def _used(pid: int) -> float:
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return 0.0
     return sum(map(int, fields[_USER:_CHILDREN_END])) * TICK_MS

@@ -27,7 +27,7 @@ def proportional_set(pid: int) -> float:
     """PSS of one process in MB: shared pages are divided among those that share them."""
     try:
         rollup = Path(f"/proc/{pid}/smaps_rollup").read_text()
-    except (FileNotFoundError, ProcessLookupError, PermissionError):
+    except FileNotFoundError, ProcessLookupError, PermissionError:
         return 0.0  # exited, or a file parser (15 MB) that only root may inspect
     kilobytes = next(line.split()[1] for line in rollup.splitlines() if line.startswith("Pss:"))
     return int(kilobytes) / 1024

@@ -229,7 +229,7 @@ def kill(folder: Path) -> None:
         try:
             if marker in (process / "cmdline").read_bytes().split(b"\0"):
                 os.kill(int(process.name), signal.SIGKILL)
-        except (FileNotFoundError, ProcessLookupError):
+        except FileNotFoundError, ProcessLookupError:
             continue
 
 

@@ -66,5 +66,5 @@ class Live:
                     name = text.removeprefix("event: ")
                 elif text.startswith("data: "):
                     self.seen.append((name, json.loads(text.removeprefix("data: "))))
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             return

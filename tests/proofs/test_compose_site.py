@@ -215,5 +215,6 @@ def test_a_site_of_the_last_release_upgrades_and_goes_back(tmp_path):
         assert versions() == ("17", "4.3")
 
         subprocess.run(["sh", "-c", old], check=True)
+        (place / "python3").symlink_to("/usr/bin/python3")  # its packages lack builds for ours
         site("restore", "--yes", min(each.name for each in place.glob("backups/2*")))
         assert versions() == ("15", "4.2")

@@ -123,7 +123,9 @@ def test_consumers_see_every_change_in_order_and_nothing_of_another_firm(
         def has_all() -> bool:
             counts = (sum(map(len, each.by_case().values())) for each in consumers)
             wanted = (sum(map(len, each.values())) for each in expected)
-            return any(each.done() for each in following) or all(map(int.__ge__, counts, wanted))
+            return any(each.done() for each in following) or all(
+                map(int.__ge__, counts, wanted, strict=True)
+            )
 
         until(has_all, within=300, what="the last changes")
         stop.set()

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import subprocess
-import sys
-import sysconfig
-import venv
 from pathlib import Path
+
+from deploy.local import debian
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 RELEASES = ("94db7612", "dbf6a527", "96500ebe", "ef74fef5", "5193d106")
@@ -36,17 +35,13 @@ def export(commit: str, folder: Path, *paths: str) -> Path:
 def runnable(commit: str, folder: Path) -> Path:
     """Export the release with an environment in which its own `deploy.local` can start it.
 
-    Its `.venv` is an empty one that also sees this environment's packages, so the release installs
-    only the pins that differ, and never into ours. It does not install Debian or npm packages:
-    it uses those of this checkout.
+    It runs on Debian's Python, for which its locked packages were built. It does not install
+    Debian or npm packages: it uses those of this checkout.
     """
     export(commit, folder)
-    venv.create(folder / ".venv", symlinks=True)
-    version = f"python{sys.version_info.major}.{sys.version_info.minor}"
-    packages = folder / ".venv/lib" / version / "site-packages"
-    (packages / "checkout.pth").write_text(sysconfig.get_path("purelib"))
-    # Without this marker file, the release would rebuild the virtual environment from scratch.
-    (folder / ".venv/installed.json").write_text('{"checkout": ""}')
+    debian.install(debian.SYSTEM_PYTHON)
+    install = "from deploy.local import venv; venv.ensure(for_tests=False)"
+    subprocess.run(["/usr/bin/python3", "-c", install], cwd=folder, check=True)
     (folder / "node_modules").symlink_to(REPOSITORY / "node_modules")
     with (folder / "deploy/local/setup.py").open("a") as installer:
         installer.write(PYTHON_PACKAGES_ONLY)

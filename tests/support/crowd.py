@@ -64,7 +64,7 @@ async def _imported(testbed: Description, number: int) -> list[str]:
                 try:
                     await services.call(request, token=token, key=email)
                     return email
-                except (CallTimedOut, ServiceUnavailable):
+                except CallTimedOut, ServiceUnavailable:
                     await asyncio.sleep(1)
         raise TimeoutError(f"identity did not take {email} in")
 

@@ -239,7 +239,7 @@ def _believing_the_algorithm(mint: Mint) -> Callable[..., Any]:
 
     def decode(token: str, key: Any, **told: Any) -> Any:
         output = jwt.get_unverified_header(token)["alg"]
-        shared = mint.keys[0]["x"].encode() if output.startswith("HS") else key
+        shared = jwt.Key.load(mint.keys[0]["x"], output) if output.startswith("HS") else key
         return real(token, shared, **{**told, "algorithms": [output]})
 
     return decode
@@ -266,11 +266,11 @@ REMOVALS: dict[str, tuple[str, Callable[[Mint], Any]]] = {
     "subject": ("_ensure_own_subject", lambda _: _nothing),
     "known key": (
         "TokenVerifier._key",
-        lambda m: lambda _self, _header: OKPAlgorithm.from_jwk(public_half(m.keys[0])),
+        lambda m: lambda _self, _header: jwt.PyJWK(public_half(m.keys[0]), "EdDSA"),
     ),
     "key from header": (
         "TokenVerifier._key",
-        lambda _: lambda _self, header: OKPAlgorithm.from_jwk(header["jwk"]),
+        lambda _: lambda _self, header: jwt.PyJWK(header["jwk"], "EdDSA"),
     ),
 }
 """For each check, the name to patch in `services.chassis.tokens` and its replacement."""

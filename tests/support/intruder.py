@@ -47,7 +47,7 @@ def report(folder):
     for name, attempt in ATTEMPTS.items():
         try:
             attempt(Path(folder, name))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             continue
         succeeded.append(name)
     return json.dumps(succeeded)

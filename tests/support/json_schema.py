@@ -89,7 +89,7 @@ KEYWORDS: dict[str, Callable[[Any, Any, Any], bool]] = {
     "allOf": lambda said, value, _: all(accepts(schema, value) for schema in said),
     "anyOf": lambda said, value, _: any(accepts(schema, value) for schema in said),
     "if": _conditional,
-    "prefixItems": _about(list, lambda said, value: all(map(accepts, said, value))),
+    "prefixItems": _about(list, lambda said, value: all(map(accepts, said, value, strict=False))),
     "items": _about(list, lambda said, value: all(accepts(said, part) for part in value)),
     "contains": _about(list, lambda said, value: any(accepts(said, part) for part in value)),
     "minItems": _about(list, lambda said, value: len(value) >= said),

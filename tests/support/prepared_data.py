@@ -201,7 +201,7 @@ def _try_to_lock(databases: dict[str, Cursor]) -> bool:
             database.execute(LOCK)
         if not any(_finds(databases[service], jobs) for service, jobs in RUNNING_JOBS.items()):
             return True
-    except (DeadlockDetected, LockNotAvailable):
+    except DeadlockDetected, LockNotAvailable:
         pass
     for database in databases.values():
         database.connection.rollback()

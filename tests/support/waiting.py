@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from typing import TypeVar
 
 from services.chassis import clock
 
-T = TypeVar("T")
 TIMEOUT_SECONDS = 30.0
 """How long every test waits for a condition, in `until` and in the browser."""
 MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.02, 0.25
@@ -19,7 +17,7 @@ class NeverHappened(AssertionError):
     """The condition was not met before the timeout."""
 
 
-def until(look: Callable[[], T], *, within: float = TIMEOUT_SECONDS, what: str = "") -> T:
+def until[T](look: Callable[[], T], *, within: float = TIMEOUT_SECONDS, what: str = "") -> T:
     """Return the first truthy result of `look`; raise NeverHappened after `within` seconds."""
     pause = MIN_PAUSE_SECONDS
     ends = clock.monotonic() + within

@@ -10,7 +10,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import pika
 import pytest
@@ -33,7 +33,6 @@ from tests.support.waiting import until
 from tests.wire.services.probe.operations import TABLES
 from tests.wire.services.probe.service import ProbeService
 
-Reply = TypeVar("Reply", bound=BaseModel)
 ROOT = Path(__file__).parents[2]
 
 
@@ -147,7 +146,9 @@ class Probe:
         """Return a signed service token for the audience."""
         return self._signer.sign(Actor(audience=audience, user_id="u1", name="Probe", **claims))
 
-    def call(self, request: Request[Reply], *, token: str = "", key: str | None = None) -> Reply:
+    def call[Reply: BaseModel](
+        self, request: Request[Reply], *, token: str = "", key: str | None = None
+    ) -> Reply:
         """Make one RPC through the gateway's client."""
 
         async def once() -> Reply:

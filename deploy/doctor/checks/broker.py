@@ -6,6 +6,7 @@ import os
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
+from urllib.parse import urlsplit
 
 import pika
 from pika.adapters.blocking_connection import BlockingChannel
@@ -39,16 +40,16 @@ def check_broker() -> Iterator[Problem]:
     uri, process = settings().amqp_uri, os.environ.get("PROCESS", settings().service)
     try:
         parameters = pika.URLParameters(uri)
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         yield Problem("invalid_url", {"process": process})
         return
     parameters.socket_timeout = parameters.blocked_connection_timeout = TIMEOUT_SECONDS
     try:
         connection = pika.BlockingConnection(parameters)
-    except (ProbableAuthenticationError, ProbableAccessDeniedError):
+    except ProbableAuthenticationError, ProbableAccessDeniedError:
         yield Problem("rejected", {"process": process})
         return
-    except (AMQPError, OSError):
+    except AMQPError, OSError:
         yield Problem("unreachable", {"server": f"{parameters.host}:{parameters.port}"})
         return
     with connection:
@@ -58,7 +59,7 @@ def check_broker() -> Iterator[Problem]:
         refused = [need for need, code in codes.items() if code == ACCESS_REFUSED]
         for permission, resource in sorted({(need.permission, need.resource) for need in refused}):
             values = {"permission": permission, "resource": resource}
-            yield Problem("no_permission", {"user": parameters.credentials.username, **values})
+            yield Problem("no_permission", {"user": urlsplit(uri).username or "", **values})
         if settings().service == "gateway" and any(
             _reply_code(connection, partial(_count_consumers, service)) == ACCESS_REFUSED
             for service in SERVICES

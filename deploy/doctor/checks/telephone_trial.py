@@ -12,7 +12,7 @@ from twilio.base.exceptions import TwilioException
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
 from services.chassis import clock
 from services.notify.contract.references import TEST
-from services.notify.delivery.providers.telephone import P, open_providers, open_sms_only
+from services.notify.delivery.providers.telephone import SmsProvider, open_providers, open_sms_only
 from services.notify.delivery.providers.twilio import open_client
 from services.notify.delivery.rules.callback import state_for_status
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
@@ -37,7 +37,7 @@ def check_call(phone: str) -> Iterator[Problem]:
     return _try_each(providers, phone, lambda by, text: by.ring(phone, text, TEST, "", 0), "calls")
 
 
-def _try_each(
+def _try_each[P: SmsProvider](
     providers: Sequence[P], phone: str, send: Callable[[P, str], Outcome], resource: str
 ) -> Iterator[Problem]:
     if not providers:
@@ -59,7 +59,7 @@ def _final_status(resource: Any, phone: str) -> Problem:
     while clock.monotonic() < deadline:
         try:
             found = resource.fetch()
-        except (requests.RequestException, TwilioException):
+        except requests.RequestException, TwilioException:
             break
         if state_for_status(found.status) == "delivered":
             return Problem("arrived", {"provider": "Twilio"}, "ok")

@@ -49,7 +49,7 @@ class Network:
     prefix: str
 
     @classmethod
-    def of(cls, data: DataFolder) -> "Network":
+    def of(cls, data: DataFolder) -> Network:
         """Return the folder's network. It is chosen at the first start and then stored, because
         RabbitMQ and etcd identify their members by address.
         """

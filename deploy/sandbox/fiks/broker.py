@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from typing import Any
+from typing import Any, cast
 
 import pika
 import pika.frame
@@ -92,13 +92,13 @@ class LoginProxy:
             await downstream
 
     def _translated(self, start_ok: bytes) -> bytes:
-        frame = pika.frame.decode_frame(start_ok)[1]
+        frame: Any = pika.frame.decode_frame(start_ok)[1]
         _, user, secret = frame.method.response.decode().split("\0")
         password, _, token = secret.rpartition(" ")
         if not self._is_valid(user, password, token):
             return start_ok
         self.logins += 1
-        own = self._broker.credentials
+        own = cast(pika.PlainCredentials, self._broker.credentials)
         frame.method.response = f"\0{own.username}\0{own.password}"
         return bytes(frame.marshal())
 
@@ -108,5 +108,4 @@ async def _copy(source: asyncio.StreamReader, target: asyncio.StreamWriter) -> N
         while data := await source.read(64 * 1024):
             target.write(data)
             await target.drain()
-    if not target.is_closing():  # Python 3.11.2 cannot abort a TLS transport that was closed twice
-        target.close()
+    target.close()

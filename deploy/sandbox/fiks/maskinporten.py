@@ -72,10 +72,11 @@ class Maskinporten:
 
     def _claims(self, grant: str) -> dict[str, Any]:
         try:
-            key: Any = self._certificate(jwt.get_unverified_header(grant)).public_key()
+            header = jwt.get_unverified_header(grant)
+            key: Any = self._certificate(header).public_key()
             return jwt.decode(
                 grant,
-                key,
+                jwt.Key.load(key, header["alg"]),
                 ["RS256", "RS384", "RS512"],
                 audience=self.issuer,
                 issuer=self.client_id,

@@ -7,7 +7,6 @@ import ssl
 import threading
 from collections.abc import Coroutine
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import suppress
 from pathlib import Path
 from typing import Any, Self
 
@@ -88,8 +87,7 @@ class FiksServer(State):
         # A TLS shutdown would wait for clients that keep their idle connections open.
         for connection in self._http.server.connections if self._http.server else ():
             if connection.transport:
-                with suppress(AttributeError):  # Python 3.11.2, if both sides have closed it
-                    connection.transport.abort()
+                connection.transport.abort()
         await self._http.cleanup()
         if others := asyncio.all_tasks() - {asyncio.current_task()}:
             await asyncio.wait(others, timeout=5)

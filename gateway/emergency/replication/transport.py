@@ -69,7 +69,7 @@ async def listen(
             return _rejected("secret", HTTPStatus.FORBIDDEN)
         except web.HTTPRequestEntityTooLarge:
             return _rejected("size", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
-        except (ValidationError, TimeoutError, ConnectionError):
+        except ValidationError, TimeoutError, ConnectionError:
             return _rejected("invalid", HTTPStatus.BAD_REQUEST)
         try:
             return web.Response(body=cipher.encrypt(await answer(request), body))

@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from pydantic import BaseModel
 
@@ -27,9 +26,6 @@ from services.identity.contract.operations.user_import import ImportUsers
 from services.identity.contract.types.firm_import import FirmImportLine, FirmImportReport
 from services.identity.contract.types.import_columns import FIRM_COLUMNS, USER_COLUMNS
 from services.identity.contract.types.user_import import ImportLine, ImportReport, LineProblem
-
-Report = TypeVar("Report", ImportReport, FirmImportReport)
-Explained = TypeVar("Explained", bound=BaseModel)
 
 
 class ExplainedProblem(LineProblem):
@@ -65,7 +61,7 @@ class ExplainedFirmReport(FirmImportReport):
 
 
 @dataclass(frozen=True)
-class FileImport(Generic[Report, Explained]):
+class FileImport[Report: (ImportReport, FirmImportReport), Explained: BaseModel]:
     """An import operation, its columns, and its report with translated messages."""
 
     operation: type[ServiceRequest[Report]]

@@ -35,7 +35,7 @@ def _unpack(fields: list[str]) -> bytes:
             return content
         unpacker = zlib.decompressobj(zlib.MAX_WBITS | 16)
         content = unpacker.decompress(content, FORM_LIMIT)
-    except (ValueError, zlib.error):
+    except ValueError, zlib.error:
         return b""
     return content if unpacker.eof else b""
 

@@ -6,7 +6,6 @@ import asyncio
 from collections.abc import Coroutine
 from dataclasses import dataclass
 from datetime import time, timedelta
-from typing import TypeVar
 
 from anyio import to_thread
 from pydantic import BaseModel
@@ -32,7 +31,6 @@ from services.notify.contract.references import new_reference
 from services.notify.contract.types.emergencies import EmergencyReport
 
 log = logger(__name__)
-Reply = TypeVar("Reply", bound=BaseModel)
 MAX_CONCURRENT_CASES = 2
 """Maximum cases seeded concurrently per gateway process, to leave capacity for real work."""
 RETRY_CODES = {"NotADutyOfficer", "CaseUnknown", "DocumentNotReady"}
@@ -49,7 +47,7 @@ class _FictionalUser:
     services: Services
     token: str
 
-    async def call(self, request: Request[Reply]) -> Reply:
+    async def call[Reply: BaseModel](self, request: Request[Reply]) -> Reply:
         """Call a service, retrying until it has consumed earlier events. Raises CallFailed."""
         key = new_id()
         for _ in range(TRIES):

@@ -87,7 +87,7 @@ async def start_repair_order(request: Request, caller: Notifier) -> Response:
         return await show_advance_notice(request, caller)
     try:
         place = Property.model_validate(typed.values[PROPERTY.name][0])
-    except (ValidationError, IndexError):
+    except ValidationError, IndexError:
         unknown = FieldError(field=PROPERTY.name, code="property_not_found")
         raise InvalidRequest(errors=[unknown]) from None
     given = form.texts("name", "postal_address", "kind", "description", "respond_by", "incident")

@@ -9,7 +9,7 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping
 from functools import cache
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 from fastapi import Body, Depends, Path, Query, Request
 from fastapi.exceptions import RequestValidationError
@@ -19,7 +19,6 @@ from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.session import Caller
 from services.chassis.messages import Message
 
-Asked = TypeVar("Asked", bound=BaseModel)
 Filled = Mapping[str, Callable[[Caller], Any]]
 OWN_UTILITY: Filled = {"utility": lambda caller: caller.utility}
 PathId = Annotated[str, Path(max_length=100)]

@@ -78,6 +78,7 @@ class Batcher:
             outcomes = await self._send_together(group, batch)
         except Exception as failure:
             outcomes = [failure] * len(batch)
+        outcome: bytes | Exception
         for waiting, outcome in zip(batch, outcomes, strict=True):
             if waiting.reply.done():  # its caller was cancelled
                 continue

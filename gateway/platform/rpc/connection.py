@@ -18,7 +18,7 @@ log = logger(__name__)
 OPEN_SECONDS = 5.0
 
 
-class _Connection(AsyncioConnection):  # type: ignore[misc]  # pika has no type information
+class _Connection(AsyncioConnection):
     """A connection that sends a message in one TCP segment, where pika sends each frame alone."""
 
     def _output_marshaled_frames(self, marshaled_frames: Sequence[bytes]) -> None:
@@ -43,7 +43,7 @@ async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
     `on_lost` is called once when it closes. Raises OSError, AMQPError.
     """
     loop = asyncio.get_running_loop()
-    opened: asyncio.Future[AsyncioConnection] = loop.create_future()
+    opened: asyncio.Future[None] = loop.create_future()
 
     def failed(_connection: Any, problem: Any) -> None:
         if not opened.done():
@@ -56,13 +56,14 @@ async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
 
     connection = _Connection(
         broker_parameters(uri),
-        on_open_callback=lambda it: None if opened.done() else opened.set_result(it),
+        on_open_callback=lambda _: None if opened.done() else opened.set_result(None),
         on_open_error_callback=failed,
         on_close_callback=closed,
         custom_ioloop=loop,
     )
     async with asyncio.timeout(OPEN_SECONDS):
-        return await opened or connection
+        await opened
+    return connection
 
 
 class AsyncChannel:

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable
-from typing import Any, TypeVar
+from typing import Any
 
 from services.chassis.messages import FieldError
-
-Answer = TypeVar("Answer")
 
 
 class CallFailed(Exception):
@@ -55,10 +53,10 @@ class ConnectionLost(CallTimedOut):
     """The broker connection was lost while the call waited for its reply."""
 
 
-async def or_none(call: Awaitable[Answer], within: float | None = None) -> Answer | None:
+async def or_none[Answer](call: Awaitable[Answer], within: float | None = None) -> Answer | None:
     """Await an optional service call; return None if it fails or takes over `within` seconds."""
     try:
         async with asyncio.timeout(within):
             return await call
-    except (CallFailed, TimeoutError):
+    except CallFailed, TimeoutError:
         return None

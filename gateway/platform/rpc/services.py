@@ -6,7 +6,7 @@ import asyncio
 import contextlib
 from collections.abc import Callable
 from functools import cache
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 from uuid import uuid4
 
 import pika
@@ -37,12 +37,11 @@ from services.chassis.logging import logger
 from services.chassis.messages import Envelope, FieldError, Request
 
 log = logger(__name__)
-Reply = TypeVar("Reply", bound=BaseModel)
 EXCHANGE = "nameko-rpc"
 MAX_PENDING_CALLS = 2000
 
 
-class Answer(BaseModel, Generic[Reply]):
+class Answer[Reply: BaseModel](BaseModel):
     """The envelope of an RPC response: a result or an error."""
 
     model_config = ConfigDict(hide_input_in_errors=True, defer_build=True)
@@ -122,7 +121,7 @@ class Services:
         """Whether the broker connection is open."""
         return self._calls is not None and self._calls.is_open
 
-    async def call(
+    async def call[Reply: BaseModel](
         self, request: Request[Reply], *, token: str = "", key: str = "", trace: str = ""
     ) -> Reply:
         """Send a request to its service and return the reply.
@@ -136,7 +135,9 @@ class Services:
                 return await self._request(request, token, key, trace)
         return await self._request(request, token, key, trace)
 
-    async def _request(self, request: Request[Reply], token: str, key: str, trace: str) -> Reply:
+    async def _request[Reply: BaseModel](
+        self, request: Request[Reply], token: str, key: str, trace: str
+    ) -> Reply:
         service = request.served_by()
         with tracing.rpc_client(service, request.operation(), trace) as span:
             await self.presence.ensure(service)
@@ -170,7 +171,7 @@ class Services:
             async with asyncio.timeout(deadline - clock.monotonic()):
                 await self._ready.wait()
             return await self._exchange(*call, max(deadline - clock.monotonic(), 0))
-        except (TimeoutError, ServiceUnavailable):
+        except TimeoutError, ServiceUnavailable:
             raise CallTimedOut(service) from None  # the first attempt may have taken effect
 
     async def _exchange(
@@ -202,7 +203,7 @@ class Services:
         except TimeoutError:
             self.presence.suspect(service)
             raise CallTimedOut(service) from None
-        except (AMQPError, OSError):
+        except AMQPError, OSError:
             raise ServiceUnavailable(service) from None
         finally:
             self._waiting.pop(correlation_id, None)
@@ -211,7 +212,7 @@ class Services:
         """Return whether the service answers a no-op call within a second."""
         try:
             await self._exchange(service, "canary", "{}", {}, 1.0)
-        except (CallTimedOut, ServiceUnavailable):
+        except CallTimedOut, ServiceUnavailable:
             return False
         return True
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass, field, replace
-from typing import TypeVar
 
 from pydantic import BaseModel
 
@@ -17,7 +16,6 @@ from services.chassis.messages import Actor, Request
 from services.identity.contract.operations.origin import Caller as Origin
 from services.identity.contract.types.login import CheckedSession
 
-Reply = TypeVar("Reply", bound=BaseModel)
 RETRY_SECONDS = 2.0
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.05, 0.4
 
@@ -81,7 +79,7 @@ class Caller:
         """Return a copy of the caller without a session."""
         return replace(self, secret="", by_cookie=False, session=None)
 
-    async def call(self, request: Request[Reply], *, step: str = "") -> Reply:
+    async def call[Reply: BaseModel](self, request: Request[Reply], *, step: str = "") -> Reply:
         """Call a service as this caller. Raises RemoteRefusal, ServiceUnavailable, CallTimedOut.
 
         `step` is appended to the idempotency key, to distinguish two calls of one operation.
@@ -93,7 +91,9 @@ class Caller:
             trace=self.trace,
         )
 
-    async def call_with_retry(self, request: Request[Reply], *codes: str) -> Reply:
+    async def call_with_retry[Reply: BaseModel](
+        self, request: Request[Reply], *codes: str
+    ) -> Reply:
         """Call a service, retrying for up to two seconds while it refuses with one of `codes`.
 
         This covers the delay before one service has consumed another's event. Such a refusal

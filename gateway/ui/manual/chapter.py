@@ -72,7 +72,7 @@ def chapter_of(
             texts[-1] += f"{line}\n"
     own = ["-".join(plain_words(each)) for each in titles[1:]]
     ends = ["", *(anchors if len(anchors) == len(own) else own)]
-    places = map(Section, ends, titles, map(str.strip, texts), map(str.strip, words))
+    places = map(Section, ends, titles, map(str.strip, texts), map(str.strip, words), strict=True)
     shown = [line for line in text.splitlines() if not line.startswith(_COMMENT)]
     return Chapter(slug, title, "\n".join(shown).strip(), tuple(places))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, TypeVar
+from typing import Any
 
 from services.cases.case import records
 from services.cases.case.guarded import GuardedCase
@@ -10,10 +10,8 @@ from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.parties import ClientView
 from services.cases.domain.transitions.base import IN_FORCE
 
-E = TypeVar("E", bound=CaseEvent)
 
-
-def build(case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
+def build[E: CaseEvent](case: GuardedCase, event: type[E], facts: dict[str, Any]) -> E:
     row, actor = case.row, case.actor
     if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
         facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from services.cases.case import (
     changes,
@@ -43,7 +43,6 @@ from services.chassis.messages import Actor, Event, Question
 from services.chassis.norway import end_of_day
 from services.chassis.text import clean_line
 
-E = TypeVar("E", bound=CaseEvent)
 _SETTLES_QUESTION_TO_FIRM = frozenset({"supplemented", "statement_given", *DECIDED, *ENDED})
 """Statuses that show that the firm has answered, or that the utility needs no answer."""
 
@@ -232,7 +231,9 @@ class LockedCase(VisibleCase):
         """Add a history entry, shown in the timeline, without a transition."""
         return self._write_history(action, facts, actor or self.actor, internal=internal)
 
-    def emit(self, event: type[E], *, actor: Actor | None = None, **facts: Any) -> None:
+    def emit[E: CaseEvent](
+        self, event: type[E], *, actor: Actor | None = None, **facts: Any
+    ) -> None:
         """Publish a case event with the fields common to all, and record it for the change feed."""
         if self._unpublished:
             facts["steps"] = step_records.of_steps(self.work.session, self._unpublished)
@@ -251,7 +252,7 @@ class LockedCase(VisibleCase):
         for plugin in PLUGINS:
             plugin.on_event(self, event)
 
-    def event(self, event: type[E], **facts: Any) -> E:
+    def event[E: CaseEvent](self, event: type[E], **facts: Any) -> E:
         """Build a case event from the current state without publishing it."""
         return events.build(self, event, facts)
 

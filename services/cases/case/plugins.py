@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, ClassVar, Literal
 
 from pydantic import BaseModel
 
@@ -25,7 +25,6 @@ if TYPE_CHECKING:
     from services.cases.case.guarded import GuardedCase
     from services.cases.case.locked import LockedCase
 
-Data = TypeVar("Data", bound=BaseModel)
 RuleVerdict = Literal["allow", "wait", "refuse"]
 
 
@@ -87,7 +86,7 @@ class Plugin:
 
 
 @dataclass(frozen=True)
-class PluginData(Generic[Data]):
+class PluginData[Data: BaseModel]:
     """A plugin's value on the case's row, which it can read without a query."""
 
     key: str

@@ -73,7 +73,7 @@ def line_of(source: Any, path: Path) -> int | None:
             line = source.lines.get(str(part)) or source.line or line
         try:
             source = source[part]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             return line
     return (source.line or line) if isinstance(source, MappingWithLines) else line
 
@@ -84,7 +84,7 @@ def place_of(source: Any, path: Path) -> str:
     for part in path:
         try:
             source = source[part]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             source = None
         known = source if isinstance(source, dict) and isinstance(part, int) else {}
         names.append(str(known.get("name") or known.get("key") or known.get("value") or part))
@@ -132,7 +132,7 @@ def _number(loader: _Loader, node: yaml.ScalarNode) -> float | str:
 def _timestamp(loader: _Loader, node: yaml.ScalarNode) -> Any:
     try:
         return loader.construct_yaml_timestamp(node)
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         raise _invalid("impossible_date", node) from None
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 VERSION_GAP = timedelta(minutes=10)
 """Saves by one person less than this far apart are grouped into one restorable version."""
@@ -25,9 +25,6 @@ class Change(Protocol):
     def after(self) -> Mapping[str, Any]: ...
 
 
-C = TypeVar("C", bound=Change)
-
-
 def form_before(form: Mapping[str, Any], changes: Sequence[Change]) -> dict[str, Any]:
     """Return a form's answers as they were before `changes`, which must include every save up to
     now.
@@ -38,7 +35,7 @@ def form_before(form: Mapping[str, Any], changes: Sequence[Change]) -> dict[str,
     return {name: value for name, value in earlier.items() if value is not None}
 
 
-def form_on_page(
+def form_on_page[C: Change](
     form: Mapping[str, Any], changes: Sequence[C], page: str
 ) -> tuple[dict[str, Any], list[C]]:
     """Return the draft's answers as one browser page shows them, and the saves made from other
@@ -51,7 +48,7 @@ def form_on_page(
     return shown, [change for change in changes if change not in own]
 
 
-def group_into_versions(changes: Sequence[C]) -> list[list[C]]:
+def group_into_versions[C: Change](changes: Sequence[C]) -> list[list[C]]:
     """Group saves into restorable versions, oldest first."""
     groups: list[list[C]] = []
     for change in changes:

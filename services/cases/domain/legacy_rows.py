@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import TypeVar
 
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.legacy_cases import (
@@ -21,7 +20,6 @@ from services.chassis.tables.dates import is_stand_in, read_date
 from services.chassis.text import clean_line
 
 Cells = Mapping[LegacyColumn, str]
-Meaning = TypeVar("Meaning", bound=str)
 FREE_TEXT_COLUMNS: tuple[LegacyColumn, ...] = ("title", "firm", "address", "client", "description")
 CADASTRAL_COLUMNS: tuple[LegacyColumn, ...] = ("kommunenr", "gnr", "bnr", "fnr", "snr")
 
@@ -148,7 +146,9 @@ class _Row:
             self.remark(column, "shortened")
         return text[:longest]
 
-    def word(self, column: LegacyColumn, meanings: Mapping[str, Meaning]) -> Meaning | None:
+    def word[Meaning: str](
+        self, column: LegacyColumn, meanings: Mapping[str, Meaning]
+    ) -> Meaning | None:
         written = self.text(column)
         found = meanings.get(normalise_word(written))
         if found is None:

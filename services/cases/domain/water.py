@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from services.cases.contract.events.orders import OutagePhase
 from services.cases.contract.types.enums import OrderKind, OrderStatus
@@ -31,11 +31,8 @@ class Order(Protocol):
     def log(self) -> list[OrderEntry]: ...
 
 
-Row = TypeVar("Row", bound=Order)
-
-
 @dataclass(frozen=True)
-class CaseOutage(Generic[Row]):
+class CaseOutage[Row: Order]:
     """A shut-off, and the turn-ons that were ordered to end it."""
 
     shut_off: Row
@@ -87,7 +84,7 @@ class CaseOutage(Generic[Row]):
         return self.phase == "off" or start is None or end is None or start <= end
 
 
-class Water(Generic[Row]):
+class Water[Row: Order]:
     """The outages of one case."""
 
     def __init__(self, orders: Iterable[Row]) -> None:

@@ -7,7 +7,7 @@ copies are withheld too: a condition in the checklist, or a reason in an order's
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import BaseModel, ConfigDict
 
@@ -20,7 +20,6 @@ from services.chassis.i18n import Language
 from services.chassis.messages import Actor
 from services.documents.contract.passages import passages_of, quoted_in
 
-View = TypeVar("View", bound=BaseModel)
 PLACEHOLDER: Texts = {"nb": "[Skjermet]", "nn": "[Skjerma]", "en": "[Restricted]"}
 _FREE_TEXT = frozenset(
     {
@@ -77,7 +76,7 @@ class Withheld(BaseModel):
             return values
         return {name: value for name, value in values.items() if not self.hides_answer(name, value)}
 
-    def mask(self, view: View, language: Language) -> View:
+    def mask[View: BaseModel](self, view: View, language: Language) -> View:
         """Return a view without the withheld answers, and with a placeholder for withheld text."""
         if self.is_empty:
             return view
@@ -148,12 +147,12 @@ def free_text_of(value: object, name: str = "") -> Iterator[str]:
                 yield from free_text_of(each, name)
 
 
-def shown_to(actor: Actor, stored: Withheld | None, view: View) -> View:
+def shown_to[View: BaseModel](actor: Actor, stored: Withheld | None, view: View) -> View:
     """Return a view of a case as the actor may see it."""
     return withheld_from(actor, stored).mask(view, actor.language)
 
 
-def restore_withheld(edited: View, stored: View) -> View:
+def restore_withheld[View: BaseModel](edited: View, stored: View) -> View:
     """Return an edited view with the stored text wherever a placeholder was sent back."""
     restored = {}
     for name, before in stored:

@@ -7,6 +7,7 @@ from datetime import datetime
 from functools import cache
 from typing import NamedTuple
 
+from pydantic import BaseModel
 from sqlalchemy import Select, Text, bindparam, exists, literal_column, select
 from sqlalchemy.orm import Session
 
@@ -14,7 +15,7 @@ from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.parties import CaseLink, ZoneView
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.withheld import View, shown_to
+from services.cases.domain.withheld import shown_to
 from services.cases.model import Case, CaseDocument, CaseHistory
 from services.cases.store.access import (
     Side,
@@ -254,7 +255,7 @@ def list_history_since(
     return session.scalars(entries.where(CaseHistory.at > since), {"case_id": case_id}).all()
 
 
-def masked(work: Work, case_id: str, view: View) -> View:
+def masked[View: BaseModel](work: Work, case_id: str, view: View) -> View:
     """Return a view without what is shielded from the actor, even if the case was transferred."""
     if work.actor.audience != "contractor":
         return view

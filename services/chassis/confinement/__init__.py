@@ -7,8 +7,11 @@ privileges, so both work in a container. Decision 18 gives the reasons.
 from __future__ import annotations
 
 import resource
+import sys
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from importlib import import_module
 from pathlib import Path
 
 from services.chassis.confinement import landlock, seccomp
@@ -29,6 +32,16 @@ def missing_features() -> list[str]:
     """Return the names of the sandbox's kernel features that are unavailable."""
     available = {"seccomp": seccomp.is_available(), "Landlock": landlock.version() > 0}
     return [name for name, found in available.items() if not found]
+
+
+def finish_lazy_imports() -> None:
+    """Load the modules that libraries have deferred, which a confined process could not open."""
+    tried: set[str] = set()
+    while pending := sys.lazy_modules - tried:
+        tried |= pending
+        for name in pending:
+            with suppress(ImportError):  # `from a import b` is listed as `a` and `a.b`
+                import_module(name)
 
 
 def confine(cpu_seconds: int, memory: int, workspace: Workspace | None = None) -> None:

@@ -7,15 +7,13 @@ import binascii
 import json
 from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import TypeVar
 
 from services.chassis.messages import FieldError, InvalidRequest
 
 MAX_DIGITS = 18
-Row = TypeVar("Row")
 
 
-def paginate(
+def paginate[Row](
     rows: Sequence[Row], limit: int, cursor_of: Callable[[Row], str]
 ) -> tuple[Sequence[Row], str | None]:
     """Split the result of a query for `limit + 1` rows into a page and the next cursor, if any."""
@@ -34,7 +32,7 @@ def read(cursor: str, parts: int) -> list[str] | None:
         return None
     try:
         values = json.loads(base64.urlsafe_b64decode(cursor.encode()))
-    except (ValueError, binascii.Error):
+    except ValueError, binascii.Error:
         values = None
     if (
         isinstance(values, list)

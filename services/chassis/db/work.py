@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from pydantic import BaseModel
 from sqlalchemy.orm import DeclarativeBase, Session
@@ -20,18 +20,16 @@ from services.chassis.messages import Actor, Envelope, Event
 from services.chassis.messages.checks import Checks
 from services.chassis.metrics import EVENTS_EMITTED
 
-E = TypeVar("E", bound=Event)
-Operation = TypeVar("Operation", bound=Callable[..., Any])
 READ_RESULTS = "read_results"
 
 
-def autocommit(query: Operation) -> Operation:
+def autocommit[Operation: Callable[..., Any]](query: Operation) -> Operation:
     """Mark a frequent query to be run without a transaction; see `transaction.read`."""
     vars(query)["autocommit"] = True
     return query
 
 
-def once_per_read(query: Operation) -> Operation:
+def once_per_read[Operation: Callable[..., Any]](query: Operation) -> Operation:
     """Cache a query's result for the rest of an `autocommit` operation, which changes nothing.
 
     The query's first argument is the `Work` or its session, and the others must be hashable.
@@ -161,7 +159,7 @@ class Work:
         finally:
             self.checks = before
 
-    def rehearse(self, act: Callable[[], object], event: type[E]) -> E:
+    def rehearse[E: Event](self, act: Callable[[], object], event: type[E]) -> E:
         """Dry-run `act` and return the last `event` it would publish; its exceptions propagate."""
         with self.savepoint(undo=True):
             act()

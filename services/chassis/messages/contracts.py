@@ -12,6 +12,7 @@ from typing import TypeVar
 from services.chassis.messages.wire import Event
 
 Declared = TypeVar("Declared")
+"""Deprecated: declare a type parameter."""
 
 
 def modules_of(name: str) -> Iterator[ModuleType]:
@@ -22,7 +23,7 @@ def modules_of(name: str) -> Iterator[ModuleType]:
         yield importlib.import_module(f"{name}.{found.name}")
 
 
-def declared_in(name: str, kind: type[Declared]) -> list[type[Declared]]:
+def declared_in[Declared](name: str, kind: type[Declared]) -> list[type[Declared]]:
     """Return the subclasses of `kind` defined in a module or package, in definition order.
 
     Parametrised generics such as `Query[CaseView]`, which also appear in the module, are excluded.

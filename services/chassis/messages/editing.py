@@ -5,13 +5,13 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from typing import Any, Generic
+from typing import Any
 
-from pydantic import Field
+from pydantic import BaseModel, Field
 from pydantic_core import to_jsonable_python
 
 from services.chassis.messages.refusal import Overtaken
-from services.chassis.messages.wire import Command, Reply
+from services.chassis.messages.wire import Command
 
 NOTHING = "nothing"
 """The `seen` value that means the resource did not exist when the caller read it."""
@@ -23,7 +23,7 @@ def version_of(said: Mapping[str, Any]) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
-class Edit(Command[Reply], Generic[Reply]):
+class Edit[Reply: BaseModel](Command[Reply]):
     """A command that replaces a resource; it fails with Overtaken after a concurrent change."""
 
     seen: str = Field(default="", max_length=64)

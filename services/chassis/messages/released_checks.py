@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Annotated, Generic
+from typing import Annotated
 
 from pydantic import BaseModel, Field
 
 from services.chassis.messages.checks import Checks
 from services.chassis.messages.editing import Edit
 from services.chassis.messages.versions import Versioned
-from services.chassis.messages.wire import Reply
 
 Replaced = Annotated[
     bool,
@@ -21,7 +20,7 @@ DEPRECATED = Field(
 )
 
 
-class VersionedEdit(Edit[Reply], Versioned, Generic[Reply]):
+class VersionedEdit[Reply: BaseModel](Edit[Reply], Versioned):
     """Base class of the versioned actions that were edits in earlier releases."""
 
     seen: Annotated[str, DEPRECATED] = Field(default="", max_length=64)

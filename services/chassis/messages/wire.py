@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from datetime import datetime
 from functools import cache
-from typing import Any, ClassVar, Generic, Literal, TypeVar, cast
+from typing import Any, ClassVar, Literal, TypeVar, cast
 
 from pydantic import BaseModel, ConfigDict
 
@@ -98,9 +98,10 @@ class Nothing(Message):
 
 
 Reply = TypeVar("Reply", bound=BaseModel)
+"""Deprecated: declare a type parameter."""
 
 
-class Request(Message, Generic[Reply]):
+class Request[Reply: BaseModel](Message):
     """An RPC request to one service; the class name determines the operation's name."""
 
     access: ClassVar[AccessPolicy]
@@ -143,14 +144,14 @@ class Request(Message, Generic[Reply]):
         raise TypeError(f"{cls.__name__} does not declare its reply type")
 
 
-class Command(Request[Reply], Generic[Reply]):
+class Command[Reply: BaseModel](Request[Reply]):
     """A request that changes state and carries an idempotency key."""
 
     cannot_conflict: ClassVar[str] = ""
     """Why this action on a case, order, incident or notice is not `Versioned`."""
 
 
-class Query(Request[Reply], Generic[Reply]):
+class Query[Reply: BaseModel](Request[Reply]):
     """A read-only request, which is safe to retry."""
 
     mutates: ClassVar[bool] = False

@@ -113,7 +113,7 @@ class FolderStore:
                 self._make_folder(target.parent)
                 arriving.replace(target)
                 break
-            except (FileNotFoundError, FileExistsError):
+            except FileNotFoundError, FileExistsError:
                 # A concurrent delete removed the empty folder during or after its creation.
                 if not tries_left:
                     raise
@@ -157,7 +157,7 @@ def _walking(folder: Path, prefix: str, after: str) -> Iterator[Listed]:
     """Yield objects in key order, sorting a folder as `name/`: `a-b` comes before `a/b`."""
     try:
         names = [path.name for path in folder.iterdir() if path != folder / INCOMING]
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return
     for name in sorted(_as_in_key(name) for name in names):
         key = prefix + name

@@ -24,7 +24,7 @@ from python_calamine import (
     SheetVisibleEnum,
 )
 
-from services.chassis.confinement import confine
+from services.chassis.confinement import confine, finish_lazy_imports
 
 CPU_SECONDS = 25
 MAX_MEMORY = 1024 * 2**20
@@ -82,6 +82,7 @@ def _preload() -> None:
     import openpyxl  # noqa: F401 - `_zero_padded` uses it
 
     codecs.lookup("cp437")  # for old ZIP file names
+    finish_lazy_imports()
 
 
 def main() -> str | None:

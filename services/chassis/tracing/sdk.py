@@ -71,7 +71,7 @@ class Recorder:
 
     def shut_down(self, seconds: float) -> bool:
         """Export the queue, and return whether that ended in time. The SDK alone waits 30 s."""
-        # Not `Thread.join`, whose timeout raises an exception under eventlet on Python 3.13.
+        # Not `Thread.join`, whose timeout raises an exception under eventlet.
         flushed = threading.Event()
 
         def flush() -> None:

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from services.chassis.transport.unit_of_work import UnitOfWork
 
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")  # decision 0001
+warnings.filterwarnings("ignore", message="BlockingConnection is deprecated")  # pika 1 has it
 # eventlet imports all of dnspython, whose unused DNSSEC code warns with a recent cryptography.
 warnings.filterwarnings("ignore", module=r"dns\.dnssecalgs")
 

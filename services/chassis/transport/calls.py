@@ -56,7 +56,7 @@ def read_call(message: Any) -> Call | None:
     correlation_id = message.properties.get("correlation_id") or ""
     try:
         deadline = float(headers["x-deadline"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return None
     if not REPLY_TO.match(reply_to) or not correlation_id:
         return None

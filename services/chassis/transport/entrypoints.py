@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from nameko.exceptions import ContainerBeingKilled
 from nameko.extensions import Entrypoint
@@ -30,8 +30,6 @@ from services.chassis.transport.specs import (
 )
 
 log = logger(__name__)
-AnyEvent = TypeVar("AnyEvent", bound=Event)
-Service = TypeVar("Service", bound=type)
 
 
 class OperationEntrypoint(Entrypoint):
@@ -116,7 +114,7 @@ class LoopEntrypoint(Entrypoint):
             loop.wait()
 
 
-def expose_features(
+def expose_features[Service: type](
     *features: str, check_step_up: StepUpCheck = ensure_recent_factor
 ) -> Callable[[Service], Service]:
     """Decorate a service class to expose the operations of the named feature packages."""
@@ -154,7 +152,7 @@ def expose(
     return OperationEntrypoint.decorator()(method)
 
 
-def listen(
+def listen[AnyEvent: Event](
     reaction: Callable[[AnyEvent, Work], None], *events: type[AnyEvent], ahead: bool = False
 ) -> Any:
     """Subscribe a handler to the event type of its first argument, or to the given subtypes.

@@ -210,7 +210,7 @@ def is_database_up() -> bool:
     try:
         with plain_connection() as connection:
             connection.execute(text("SELECT 1"))
-    except (DBAPIError, PoolTimeout):
+    except DBAPIError, PoolTimeout:
         return False
     return True
 

@@ -21,16 +21,17 @@ from services.chassis.transport import topology
 def replay(channel: BlockingChannel, service: str) -> tuple[int, int]:
     """Return how many messages were moved, and how many return to the queue when it is closed."""
     moved = left = 0
-    while (found := channel.basic_get(topology.dead_queue(service)))[0] is not None:
-        method, properties, body = found
-        if envelope := _undelivered_event(properties, body):
+    while True:
+        method, properties, body = channel.basic_get(topology.dead_queue(service))
+        if not (method and properties):
+            return moved, left
+        if envelope := _undelivered_event(properties, body or b""):
             with begin(Actor.system(service)) as work:
                 inbox.store(work.session, envelope, work.now)
-            channel.basic_ack(method.delivery_tag)
+            channel.basic_ack(method.delivery_tag or 0)
             moved += 1
         else:
             left += 1
-    return moved, left
 
 
 def _undelivered_event(properties: pika.BasicProperties, body: bytes) -> Envelope | None:
@@ -38,7 +39,7 @@ def _undelivered_event(properties: pika.BasicProperties, body: bytes) -> Envelop
     try:
         death = (properties.headers or {})["x-death"][0]
         envelope = Envelope.received(body, death["exchange"], death["routing-keys"][0])
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return None
     return envelope if death["reason"] == "delivery_limit" else None
 

@@ -18,6 +18,6 @@ def parse(xml: bytes) -> Element | None:
     try:
         parser.feed(xml)
         root: Element = parser.close()
-    except (ParseError, ValueError, LookupError):  # the last two: an unsupported encoding
+    except ParseError, ValueError, LookupError:  # the last two: an unsupported encoding
         return None
     return root

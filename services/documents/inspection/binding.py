@@ -45,7 +45,7 @@ def _pages(file: BinaryIO, part: Part) -> int:
         return 1
     try:
         return len(_open(file, part).pages)
-    except (pikepdf.PdfError, pypdfium2.PdfiumError):
+    except pikepdf.PdfError, pypdfium2.PdfiumError:
         return 0
 
 

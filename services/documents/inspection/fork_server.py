@@ -18,7 +18,7 @@ from typing import Any, BinaryIO
 import magic
 from PIL import Image
 
-from services.chassis.confinement import confine
+from services.chassis.confinement import confine, finish_lazy_imports
 from services.documents.inspection import (
     as_built,
     as_pdf,
@@ -82,6 +82,7 @@ def preload_parsers() -> None:
     pipes.spellings()
     page_pictures.load()
     office.load()
+    finish_lazy_imports()
 
 
 def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> None:
@@ -97,6 +98,7 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
                 systems.open_database()
             if "layer" in about:
                 layer.load_reader(os.pread(file, 16, 0))
+                finish_lazy_imports()
             os.closerange(0, 3)
             confine(_cpu_seconds(about), LAYER_MEMORY if "layer" in about else MEMORY)
             if "page" in about:
@@ -208,7 +210,7 @@ def _survey(subject: Subject, expected: Expected) -> bytes:
     gc.disable()  # safe: parsing creates no reference cycles, and this process ends soon
     try:
         return json.dumps(survey.read_survey(content, subject.format or "", expected)).encode()
-    except (MemoryError, RecursionError):
+    except MemoryError, RecursionError:
         return b"too_complex"
     except Exception as problem:
         return type(problem).__name__.encode()

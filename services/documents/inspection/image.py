@@ -73,7 +73,7 @@ def _open(subject: Subject, format: str) -> None:
             is_grey = opened.format != "JPEG" and opened.mode in ("1", "L")
             _ensure_small(opened.width * opened.height, MAX_GREY_PIXELS if is_grey else MAX_PIXELS)
             _read(opened)
-    except (OSError, SyntaxError, ValueError, EOFError, struct.error):
+    except OSError, SyntaxError, ValueError, EOFError, struct.error:
         raise Rejected("unreadable") from None
 
 

@@ -30,6 +30,6 @@ def draw_next_page() -> int:
             return 0
         try:
             draw_page(work, row, 1, "small")
-        except (InspectionFailed, NoSuchObject):
+        except InspectionFailed, NoSuchObject:
             pages.set_page_count(work.session, row.sha256 or "", 0)
         return 1

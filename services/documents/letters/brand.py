@@ -37,7 +37,7 @@ def _reduced(logo: str) -> str:
         if picture.width * picture.height > MAX_PIXELS:
             return ""
         small, file = picture.convert("RGBA"), BytesIO()
-    except (OSError, SyntaxError, ValueError, Image.DecompressionBombError):
+    except OSError, SyntaxError, ValueError, Image.DecompressionBombError:
         log.warning("logo_unreadable")
         return ""
     small.thumbnail(LOGO_PIXELS)

@@ -30,7 +30,7 @@ def listen_for_wakeups(on_call: Callable[[], None]) -> NoReturn:
     while True:
         try:
             _listen(on_call)
-        except (DBAPIError, engine().dialect.loaded_dbapi.Error):
+        except DBAPIError, engine().dialect.loaded_dbapi.Error:
             time.sleep(PAUSE_SECONDS)
 
 

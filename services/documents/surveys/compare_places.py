@@ -157,4 +157,4 @@ def _in_metres(permit: Mapping[str, Any], degrees: Sequence[tuple[float, float]]
     """Project to the NTM zone of the route, where the scale is true."""
     zone = min(NTM_ZONES[-1], max(NTM_ZONES[0], int(permit["route"][0][0]["lon"])))
     axes = [each[0] for each in degrees], [each[1] for each in degrees]
-    return list(map(complex, *transform(WGS84, NTM + zone, axes)))
+    return list(map(complex, *transform(WGS84, NTM + zone, axes), strict=True))

@@ -59,7 +59,7 @@ def read(content: bytes, table: Table, reading: LayerContent) -> None:
             reading.features.append(feature)
             if geometry:
                 _add_geometry(io.BytesIO(geometry), feature)
-    except (RuntimeError, ValueError, LookupError, struct.error):
+    except RuntimeError, ValueError, LookupError, struct.error:
         raise Unusable("unreadable") from None
 
 

@@ -34,7 +34,7 @@ def read(name: str, parts: Mapping[str, bytes], reading: LayerContent) -> None:
         raise Unusable("part_damaged", name=f"{name}.shx")
     try:
         shapes = [_has_geometry(shp, *each) for each in struct.iter_unpack(">2I", index)]
-    except (struct.error, ValueError):
+    except struct.error, ValueError:
         raise Unusable("part_damaged", name=f"{name}.shp") from None
     rows, start, size = struct.unpack("<4xIHH", dbf[:12].ljust(12, b"\0"))
     if rows != len(shapes) or not size or not _has_records(dbf, rows, start, size):

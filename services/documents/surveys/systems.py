@@ -147,11 +147,13 @@ def of_definition(definition: str) -> int | None:
             in_degrees = isclose(crs.axis_info[0].unit_conversion_factor, radians(1))
             return EUREF89 if in_degrees and round(radius) == _GRS80_RADIUS else None
         given = list(zip(*Proj(crs)(*_SAMPLES), strict=True))
-    except (ProjError, ValueError):
+    except ProjError, ValueError:
         return None
     for epsg, (projection, ellipsoid) in _PROJECTIONS.items():
         own = zip(*Proj(f"{projection} {ellipsoid}")(*_SAMPLES), strict=True)
-        if max(map(dist, given, own)) < 0.1:  # metres; another ellipsoid gives over a hundred
+        if (
+            max(map(dist, given, own, strict=True)) < 0.1
+        ):  # metres; another ellipsoid gives over a hundred
             return epsg
     return None
 

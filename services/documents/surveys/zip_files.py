@@ -58,7 +58,7 @@ def data_sets(content: bytes) -> Iterator[tuple[str, dict[str, bytes]]]:
             if missing := [path for path in paths[:3] if path not in members]:
                 raise Unusable("part_missing", name=missing[0].name)
             yield paths[0].stem, {x.suffix: archive.read(members[x]) for x in paths if x in members}
-    except (zipfile.BadZipFile, zlib.error, RuntimeError, ValueError, EOFError, OSError):
+    except zipfile.BadZipFile, zlib.error, RuntimeError, ValueError, EOFError, OSError:
         raise Unusable("unreadable") from None
 
 

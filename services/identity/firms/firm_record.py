@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 from hashlib import sha256
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 from urllib.parse import urlencode
 
 from services.chassis.db.work import Work
@@ -47,7 +47,6 @@ from services.identity.people import firm_events
 from services.identity.people.account import Account
 from services.identity.store import enhetsregisteret, firms, people, sends
 
-E = TypeVar("E", bound=FirmEvent)
 REGISTRANT_ROLES: tuple[FirmRole, ...] = ("firm_admin", "applicant")
 """Roles given to the user who registers a firm or applies to another utility."""
 MAY_APPLY = (None, "rejected")
@@ -118,7 +117,7 @@ class FirmRecord:
             Account.lock(work, each).publish(utility)
         return record
 
-    def emit(self, event: type[E], **facts: Any) -> None:
+    def emit[E: FirmEvent](self, event: type[E], **facts: Any) -> None:
         """Publish `event` with the firm's current details. The caller holds the firm's lock."""
         firm_events.emit(self.work, self.firm, self.known, event, **facts)
 

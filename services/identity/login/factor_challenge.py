@@ -117,7 +117,7 @@ class FactorChallenge:
         """Record a wrong code or passkey in the person's audit log."""
         try:
             yield
-        except (WrongCode, PasskeyRefused):
+        except WrongCode, PasskeyRefused:
             refused = LoginRefused(
                 person_id=self.person.person_id, portal=self.portal, why="factor"
             )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, Generic, Literal, TypeVar
+from typing import Any, Literal
 
 from services.cases.contract.readers import FIRM_WRITERS
 from services.chassis.db.work import Work
@@ -23,10 +23,8 @@ from services.identity.store import people, staff, users, utilities
 from services.identity.store.staff import StaffMember
 from services.identity.store.users import FirmUser
 
-P = TypeVar("P", FirmUser, StaffMember)
 
-
-class MembershipEditor(Generic[P]):
+class MembershipEditor[P: (FirmUser, StaffMember)]:
     """A firm membership or staff position, locked for editing.
 
     Changes notify the person and all services.

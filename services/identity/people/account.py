@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any, Literal, Self, TypeVar
+from typing import Any, Literal, Self
 
 from services.chassis.db import ended_sessions
 from services.chassis.db.work import Work
@@ -35,7 +35,6 @@ from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.people.store import personal_data
 from services.identity.store import calendars, firms, hashing, people, practices, staff
 
-E = TypeVar("E", bound=Event)
 ERASED = "–"
 EndReason = Literal["logged_out", "ended_elsewhere", "expired", "credentials_changed", "locked"]
 
@@ -55,7 +54,9 @@ class Account:
         """Reload and lock a person's account."""
         return cls(work, people.lock(work.session, person_id))
 
-    def notify_owner(self, event: type[E], *, utility: str | None = None, **facts: Any) -> None:
+    def notify_owner[E: Event](
+        self, event: type[E], *, utility: str | None = None, **facts: Any
+    ) -> None:
         """Publish an event for the account owner, with their email address and language."""
         person = self.person
         self.work.emit(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from services.chassis.db import cursors
 from services.chassis.messages import version_of
@@ -19,8 +19,6 @@ from services.identity.model.people import Person
 from services.identity.people.rules.pictures import name_of
 from services.identity.store.staff import StaffMember
 from services.identity.store.users import FirmUser
-
-Q = TypeVar("Q", bound=QualificationEvent)
 
 
 def user_row(user: FirmUser) -> UserRow:
@@ -118,7 +116,9 @@ def _state(person: Person, locked_at: datetime | None) -> UserState:
     return "active" if person.active and locked_at is None else "locked"
 
 
-def qualification_event(event: type[Q], row: Qualification, firm: FirmAtUtility, **facts: Any) -> Q:
+def qualification_event[Q: QualificationEvent](
+    event: type[Q], row: Qualification, firm: FirmAtUtility, **facts: Any
+) -> Q:
     """Build a qualification event with the firm's name, email address and language."""
     return event(
         firm_id=row.firm_id,

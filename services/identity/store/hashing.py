@@ -30,5 +30,5 @@ def matches(stored: str | None, password: str) -> bool:
 def _verify(stored: str, password: str) -> bool:
     try:
         return _HASHER.verify(stored, password)
-    except (VerificationError, InvalidHashError):
+    except VerificationError, InvalidHashError:
         return False

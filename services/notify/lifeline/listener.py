@@ -89,13 +89,14 @@ class Listener:
 
         Reject anything that is not notify's event.
         """
+        tag = method.delivery_tag or 0
         try:
-            self.take(Envelope.received(body, method.exchange, method.routing_key))
+            self.take(Envelope.received(body, str(method.exchange), str(method.routing_key)))
         except ValueError:
             log.warning("not_an_event", exchange=method.exchange, routing_key=method.routing_key)
-            channel.basic_reject(method.delivery_tag, requeue=False)
+            channel.basic_reject(tag, requeue=False)
             return
-        channel.basic_ack(method.delivery_tag)
+        channel.basic_ack(tag)
 
     def take(self, envelope: Envelope) -> None:
         """Cancel pending calls or update the on-call list.
@@ -132,7 +133,7 @@ class LiveListener(Listener):
         super().run(stopping)
 
     def _queue(self, channel: BlockingChannel) -> str:
-        name: str = channel.queue_declare(**self._private.declaration()).method.queue
+        name = str(channel.queue_declare(**self._private.declaration()).method.queue)
         channel.queue_bind(name, EXCHANGE)
         return name
 

@@ -74,7 +74,7 @@ class Replicas:
         """Return the state of the other lifelines; none if the file is missing or unreadable."""
         try:
             standby = Standby.model_validate_json((self._folder / STANDBY).read_bytes())
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return Others(now)
         return Others(now, standby_delay(standby, now), tuple(recent(standby.contacts, now)))
 

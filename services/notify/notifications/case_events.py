@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from services.cases.contract.events import (
     appeals,
@@ -28,12 +27,11 @@ from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
 from services.notify.delivery.recipients import Recipient
 
-E = TypeVar("E", bound=CaseEvent)
 Recipients = Sequence[Capacity | Recipient]
 
 
 @dataclass(frozen=True)
-class Notification(Generic[E]):
+class Notification[E: CaseEvent]:
     """A rule that maps a case event to a message and its recipients."""
 
     event: type[E]

@@ -80,7 +80,7 @@ def _post(
     is_listed = target.origin in allowed
     try:
         addresses = resolve(target.host, target.port)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         raise _Failed("name_not_found") from None
     if not is_listed and not all(map(outbound.is_public, addresses)):
         raise _Failed("target_not_allowed")

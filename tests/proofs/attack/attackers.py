@@ -114,7 +114,7 @@ class Attack:
         while not stop.is_set():
             try:
                 self.answers[f"{name} {(await way(http)).status}"] += 1
-            except (OSError, asyncio.IncompleteReadError, IndexError):
+            except OSError, asyncio.IncompleteReadError, IndexError:
                 self.answers[f"{name} hung up"] += 1
                 await http.close()
                 http = PlainHttp(self.port, headers)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from pydantic import BaseModel
@@ -30,7 +30,6 @@ from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
 from tests.support import seeded
 
-Reply = TypeVar("Reply", bound=BaseModel)
 ATTACHED = (".pdf", ".jpg")
 OPERATIONS = {spec.name: spec.run for spec in declared(CasesService, OperationSpec)}
 REACTIONS = {spec.event: spec.run for spec in declared(CasesService, ListenerSpec)}
@@ -45,7 +44,9 @@ class Driver:
 
     monkeypatch: pytest.MonkeyPatch
 
-    def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
+    def request[Reply: BaseModel](
+        self, request: Request[Reply], actor: Actor | None = None
+    ) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work, audited(request, work):
             reply: Reply = OPERATIONS[request.operation()](request, work)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from datetime import UTC, datetime, timedelta
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from pydantic import BaseModel
 from sqlalchemy import select
@@ -38,8 +38,6 @@ from services.documents.contract.parts import part_key, size_of_part
 from services.documents.contract.types import DocumentView, UploadView
 from services.documents.service import DocumentsService
 from tests.storage.auditing import audited
-
-Reply = TypeVar("Reply", bound=BaseModel)
 
 CASE = "case-1"
 UTILITY = "utility-1"
@@ -75,7 +73,7 @@ OPERATIONS = {spec.request: spec.run for spec in declared(DocumentsService, Oper
 REACTIONS = {spec.event: spec.run for spec in declared(DocumentsService, ListenerSpec)}
 
 
-def run_operation(request: Request[Reply], actor: Actor = KARI) -> Reply:
+def run_operation[Reply: BaseModel](request: Request[Reply], actor: Actor = KARI) -> Reply:
     """Run the operation in its own transaction."""
     with begin(actor) as work, audited(request, work):
         return cast(Reply, OPERATIONS[type(request)](request, work))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from pydantic import BaseModel
@@ -28,7 +28,6 @@ from services.identity.contract.types.utilities import UtilityView
 from services.identity.service import IdentityService
 from tests.storage.auditing import audited
 
-Reply = TypeVar("Reply", bound=BaseModel)
 PASSWORD = "vann-og-avlop-2026"
 BERGEN, TRAINING = "bergen", "ovingsvann"
 ORGNR, OTHER_ORGNR = "311153056", "312124718"
@@ -46,7 +45,9 @@ class Driver:
     passed: float = 0.0
     tokens: dict[str, Actor] = field(default_factory=dict)
 
-    def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
+    def request[Reply: BaseModel](
+        self, request: Request[Reply], actor: Actor | None = None
+    ) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work, audited(request, work):
             reply: Reply = OPERATIONS[request.operation()](request, work)

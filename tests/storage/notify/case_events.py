@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.deficiencies import ItemView
@@ -11,7 +11,6 @@ from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.identity.contract.events.firms import FirmApproved, FirmRegistered
 from services.identity.contract.types.firms import FirmEmails
 
-E = TypeVar("E", bound=CaseEvent)
 CASE, NUMBER = "01a20abc84f372f9acea2a3af4be24ee", "VA-2026-000123"
 FIRM_EMAIL = "post@muffe.example"
 TITLE = {"nb": "Rørleggermelding", "nn": "Røyrleggjarmelding", "en": "Plumber's notice"}
@@ -29,7 +28,7 @@ FIRM: dict[str, Any] = {
 }
 
 
-def happened(kind: type[E], **own: Any) -> E:
+def happened[E: CaseEvent](kind: type[E], **own: Any) -> E:
     """Build an event for Nora's case; `own` overrides the defaults."""
     facts: dict[str, Any] = {
         "case_id": CASE,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from pydantic import BaseModel
@@ -29,7 +29,6 @@ from services.notify.service import NotifyService
 from tests.storage.auditing import audited
 from tests.support import seeded
 
-Reply = TypeVar("Reply", bound=BaseModel)
 UTILITY, OTHER_UTILITY = "eksempel", "ovingsvann"
 NORA, NORAS_MOBILE, NORAS_EMAIL = "nora", "+4799900001", "nora@muffe.example"
 CODE = "824615"
@@ -139,7 +138,9 @@ class Driver:
     passed: float = 0.0
     sequence: int = 0
 
-    def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
+    def request[Reply: BaseModel](
+        self, request: Request[Reply], actor: Actor | None = None
+    ) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work, audited(request, work):
             reply: Reply = OPERATIONS[request.operation()].run(request, work)  # type: ignore[assignment] # the request's reply type

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import ColumnElement, select
 
@@ -13,8 +13,6 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Request
 from tests.storage.notify.driver import OPERATIONS, SYSTEM
 from tests.storage.races import outcome_during
-
-Result = TypeVar("Result")
 
 
 @contextmanager
@@ -25,6 +23,6 @@ def locked(model: type, *which: ColumnElement[bool]) -> Iterator[None]:
         yield
 
 
-def during(request: Request[Any], action: Callable[[], Result]) -> Result:
+def during[Result](request: Request[Any], action: Callable[[], Result]) -> Result:
     """Run `action` while an anonymous request is uncommitted; commit once it waits or ends."""
     return outcome_during(partial(OPERATIONS[request.operation()].run, request), Actor(), action)

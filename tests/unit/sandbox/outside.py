@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import parse_qsl
 
 import httpx
@@ -24,10 +24,9 @@ TOKEN = "a-made-up-token"
 PORTAL_NUMBER = "+4759440000"
 PERSON = "+4790000001"
 TIMEOUT_SECONDS = 10.0
-T = TypeVar("T")
 
 
-def until(look: Callable[[], T], seconds: float = TIMEOUT_SECONDS) -> T:
+def until[T](look: Callable[[], T], seconds: float = TIMEOUT_SECONDS) -> T:
     """Poll until `look` returns a truthy value, and return it. Fail after `seconds`."""
     tick, end = threading.Event(), time.monotonic() + seconds
     while not (seen := look()):

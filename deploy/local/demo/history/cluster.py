@@ -9,7 +9,7 @@ from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
 from datetime import datetime
 from multiprocessing import Pipe
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import BaseModel
 
@@ -20,7 +20,6 @@ from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Request
 from services.chassis.tokens import TokenSigner
 
-Reply = TypeVar("Reply", bound=BaseModel)
 MODULES = {"documents": "documents_worker", "notify": "notify_worker"}
 
 
@@ -76,7 +75,7 @@ class Cluster:
         self._route(sorted(events, key=lambda envelope: envelope.at))
         self.settle()
 
-    def call(self, request: Request[Reply], actor: Actor, key: str) -> Reply:
+    def call[Reply: BaseModel](self, request: Request[Reply], actor: Actor, key: str) -> Reply:
         """Run an operation now. A repeated key returns the first reply. Raises Refused."""
         token = "" if actor.audience == "public" else self._signer.sign(actor)
         body = request.model_dump_json(by_alias=True).encode()

@@ -16,8 +16,9 @@ from random import Random
 from typing import Any
 
 import yaml
+from pydantic import BaseModel
 
-from deploy.local.demo.history.cluster import Cluster, Reply
+from deploy.local.demo.history.cluster import Cluster
 from deploy.local.demo.history.jobs import set_clock
 from services.chassis.clock import OSLO
 from services.chassis.messages import Actor, Request
@@ -91,7 +92,7 @@ class Script:
         self.dice = Random(name)  # noqa: S311 - repeatable demo data, no secret
         self._calls = count(1)
 
-    def call(self, request: Request[Reply], actor: Actor) -> Reply:
+    def call[Reply: BaseModel](self, request: Request[Reply], actor: Actor) -> Reply:
         """Run an operation with the scenario's next idempotency key."""
         key = f"history:{self.name}:{next(self._calls)}"
         return self.timeline.cluster.call(request, actor, key)

@@ -121,7 +121,7 @@ def _midnight(day: str) -> datetime | str | None:
     """Parse a date as midnight in Oslo. Invalid text is passed on for the contract to reject."""
     try:
         return start_of_day(date.fromisoformat(day)) if day else None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return day
 
 

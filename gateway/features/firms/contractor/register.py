@@ -180,7 +180,8 @@ async def _form_page(
         typed=typed | {"orgnr": ""} if private else typed,
         professions=profession_options(trades.professions),
         private=private,
-        **{"registry": None, **values},
+        registry=values.pop("registry", None),
+        **values,
     )
 
 

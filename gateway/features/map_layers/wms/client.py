@@ -98,7 +98,7 @@ async def _get(url: str, connection: Connection, internal: InternalTargets) -> b
         raise WmsFailed("wms_timeout") from None
     except aiohttp.ClientSSLError:
         raise WmsFailed("wms_tls") from None
-    except (aiohttp.ClientError, OSError, UnicodeError):
+    except aiohttp.ClientError, OSError, UnicodeError:
         raise WmsFailed("wms_unreachable") from None
 
 

@@ -113,7 +113,7 @@ def _document(body: bytes) -> Element:
         raise WmsFailed("wms_not_wms")
     try:
         root = fromstring(body.lstrip())  # noqa: S314 - entity declarations are refused above
-    except (ParseError, ValueError, LookupError):
+    except ParseError, ValueError, LookupError:
         raise WmsFailed("wms_not_wms") from None
     if _name(root) == "ServiceExceptionReport":
         reports = _children(root, "ServiceException")

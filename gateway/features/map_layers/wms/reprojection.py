@@ -60,7 +60,7 @@ class Reprojection:
                 if served.size != self.size:
                     raise WmsFailed("wms_not_wms")
                 source = served.convert("RGBA")
-        except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+        except OSError, ValueError, SyntaxError, Image.DecompressionBombError:
             raise WmsFailed("wms_not_wms") from None
         picture = source.transform(
             self._wanted, Image.Transform.MESH, mesh, Image.Resampling.BILINEAR

@@ -21,7 +21,7 @@ def unseal(sealed: str, secret: str, utility: str) -> Connection:
     """Decrypt a connection. Raises WmsFailed if the secret has changed."""
     try:
         plain = _cipher(secret).decrypt(b64decode(sealed), utility.encode())
-    except (CryptoError, ValueError):
+    except CryptoError, ValueError:
         raise WmsFailed("wms_credentials") from None
     return Connection.model_validate_json(plain)
 

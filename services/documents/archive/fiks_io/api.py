@@ -123,7 +123,7 @@ def _certificate(response: Response, account: UUID) -> x509.Certificate:
     try:
         certificate = x509.load_pem_x509_certificate(str(fields["nokkel"]).encode())
         key = certificate.public_key()
-    except (ValueError, UnsupportedAlgorithm):
+    except ValueError, UnsupportedAlgorithm:
         raise ArchiveRefusedError("recipient", f"account {account} has a malformed key") from None
     if fields.get("valid") is False:
         reason = f"account {account} has an invalid key. {fields.get('statusMessage') or ''}"

@@ -98,7 +98,7 @@ class Inbox:
         user = self._settings.fiks_io_integration_id
         password = self._settings.fiks_io_integration_password.get_secret_value()
         return pika.ConnectionParameters(
-            host=self._url.hostname,
+            host=str(self._url.hostname),
             port=self._url.port or AMQPS_PORT,
             credentials=pika.PlainCredentials(user, f"{password} {token}"),
             ssl_options=pika.SSLOptions(self._settings.tls_context(), self._url.hostname),

@@ -40,7 +40,7 @@ def private_keys(pem: str) -> tuple[RSAPrivateKey, ...]:
     blocks = with_line_breaks(pem).split(BEGIN)[1:]
     try:
         found = [load_pem_private_key(f"{BEGIN}{block}".encode(), None) for block in blocks]
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         found = []
     keys = tuple(key for key in found if isinstance(key, RSAPrivateKey))
     if not keys or len(keys) != len(found):

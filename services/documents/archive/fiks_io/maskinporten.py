@@ -85,4 +85,4 @@ class Maskinporten:
             for certificate in self._identity.chain
         ]
         headers = {"kid": key_id} if key_id else {"x5c": chain}
-        return jwt.encode(claims, self._identity.key, "RS256", headers)
+        return jwt.encode(claims, jwt.Key.load(self._identity.key, "RS256"), headers=headers)

@@ -58,7 +58,7 @@ def log_in_with_passkey(request: LogInWithPasskey, work: Work) -> OpenedSession:
         raise PasskeyUnknown
     try:
         _verify_both_factors(work, key, assertion, challenge)
-    except (PasskeyRefused, PasskeyNeedsPassword):
+    except PasskeyRefused, PasskeyNeedsPassword:
         refused = LoginRefused(person_id=key.person_id, portal=portal, why="factor")
         work.emit(refused, utility=utility)
         raise

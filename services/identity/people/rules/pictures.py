@@ -14,7 +14,7 @@ def media_type_of(picture: str) -> str | None:
     """Return the media type of a base64-encoded PNG, JPEG or WebP image, otherwise None."""
     try:
         content = base64.b64decode(picture, validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return None
     if (content[:4], content[8:12]) == WEBP:
         return "image/webp"

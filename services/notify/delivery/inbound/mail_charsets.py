@@ -74,6 +74,6 @@ def _codec(label: str) -> str:
     label = label.strip().lower().removeprefix("x-")
     try:
         name = codecs.lookup(_ALIASES.get(label, label)).name
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return "utf-8"
     return "utf-8" if name in _NOT_CHARSETS else _SUPERSETS.get(name, name)

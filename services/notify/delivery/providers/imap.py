@@ -104,7 +104,7 @@ def _disconnect(server: imaplib.IMAP4) -> None:
     with suppress(OSError):
         try:
             server.logout()
-        except (OSError, imaplib.IMAP4.error):
+        except OSError, imaplib.IMAP4.error:
             server.shutdown()
 
 

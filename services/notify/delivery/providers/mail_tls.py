@@ -28,7 +28,7 @@ def tls_context(private_ca: str) -> ssl.SSLContext:
     if private_ca:
         try:
             context.load_verify_locations(cadata=private_ca.replace("\\n", "\n"))
-        except (ssl.SSLError, TypeError):  # TypeError: text that is not ASCII
+        except ssl.SSLError, TypeError:  # TypeError: text that is not ASCII
             raise LoginFailed(AccountFault("certificate unreadable", "MAIL_CA")) from None
     return context
 

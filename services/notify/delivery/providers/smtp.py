@@ -170,7 +170,7 @@ def _send_data(server: smtplib.SMTP, letter: bytes) -> Outcome:
     try:
         server.send(letter.replace(b"\r\n.", b"\r\n..") + b".\r\n")
         code, text = server.getreply()
-    except (smtplib.SMTPException, OSError):
+    except smtplib.SMTPException, OSError:
         return Unknown("answer lost")
     if code >= 400:
         return classify_reply("data", code, text.decode(errors="replace"))

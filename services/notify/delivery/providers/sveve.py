@@ -97,5 +97,5 @@ def _outcome_of(answer: requests.Response) -> Outcome:
         if result["msgOkCount"]:
             return Accepted(str((result.get("ids") or [""])[0]))
         return Refused(f"sveve {result['errors'][0]['message']}"[:80])
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         return Unknown(problem)

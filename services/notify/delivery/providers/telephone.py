@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from prometheus_client import Counter
 
@@ -59,9 +59,6 @@ class Provider(SmsProvider, Protocol):
 
     def end_ringing(self, provider_id: str) -> Found:
         """Cancel an unanswered call. Returns `NeverSeen` for another provider's call."""
-
-
-P = TypeVar("P", bound=SmsProvider)
 
 
 class Telephone:
@@ -134,7 +131,7 @@ class Telephone:
         awake = [each for each in self._callers if self._rests_until[each.name] <= now]
         return _found([each.end_ringing(provider_id) for each in awake])
 
-    def _request(
+    def _request[P: SmsProvider](
         self, kind: str, urgent: bool, providers: Sequence[P], request: Callable[[P], Outcome]
     ) -> Outcome:
         outcomes: list[Outcome] = []
@@ -150,7 +147,7 @@ class Telephone:
             outcomes.append(outcome)
         return _combined(outcomes) if outcomes else Refused("no provider")
 
-    def _in_turn(self, providers: Sequence[P], attempt: int) -> list[P]:
+    def _in_turn[P: SmsProvider](self, providers: Sequence[P], attempt: int) -> list[P]:
         """Order the providers: primary first, rotated on each retry, with recently failed ones
         last.
         """

@@ -170,6 +170,6 @@ def _look_up(request: Callable[[], list[Any]], is_it: Callable[[Any], bool]) -> 
         found = [message for message in request() if is_it(message)]
     except TwilioRestException as no:
         return NeverSeen() if no.status == 404 else Lost(f"twilio {no.code or no.status}")
-    except (requests.RequestException, TwilioException):
+    except requests.RequestException, TwilioException:
         return Lost("answer lost")
     return Accepted(str(found[0].sid), str(found[0].status)) if found else NeverSeen()

@@ -127,7 +127,7 @@ class Vonage:
             return answer
         try:
             return Accepted(str(answer.json()[name]))
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             return Unknown(_problem_text(answer))
 
     def _request(
@@ -136,7 +136,7 @@ class Vonage:
         """Return the response, or the outcome if the request was rejected or not answered."""
         try:
             token = self._token()
-        except (jwt.PyJWTError, ValueError, TypeError, AttributeError):
+        except jwt.PyJWTError, ValueError, TypeError, AttributeError:
             return AccountFault("vonage key", "VONAGE")
         try:
             answer = http_client.request(
@@ -160,7 +160,8 @@ class Vonage:
             "exp": now + TOKEN_SECONDS,
             "jti": str(uuid4()),
         }
-        return jwt.encode(claims, self._account.private_key.get_secret_value(), algorithm="RS256")
+        key = jwt.Key.load(self._account.private_key.get_secret_value(), "RS256")
+        return jwt.encode(claims, key)
 
 
 def _outcome_of(answer: requests.Response, to: str) -> NotTaken | Refused:
@@ -176,7 +177,7 @@ def _error_code(answer: requests.Response) -> str:
     """Return the error code, which is the URL fragment of the problem's `type`."""
     try:
         return str(answer.json()["type"]).rpartition("#")[2]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return ""
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from services.chassis.db import ended_sessions
 from services.chassis.db.work import Work
@@ -34,7 +34,6 @@ from services.notify.privacy import practice
 from services.notify.webhooks import queue as webhook_queue
 from services.notify.webhooks import store as webhooks
 
-E = TypeVar("E", bound=Event)
 Words = Mapping[str, str]
 
 
@@ -55,7 +54,7 @@ def _person(event: _OfPerson, mobile: str | None = None) -> Recipient:
 
 
 @dataclass(frozen=True)
-class Notification(Generic[E]):
+class Notification[E: Event]:
     """A rule that maps an account event to a message to the account's owner."""
 
     event: type[E]

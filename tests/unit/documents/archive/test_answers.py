@@ -20,7 +20,7 @@ def read(type: str, xml: bytes | None = None) -> Answer:
 
 @needs_schemas
 def test_the_sample_replies_follow_the_schemas() -> None:
-    receipts = map(receipt, (1, 1, 1), ("", "mappeFeilet", "registreringFeilet"))
+    receipts = map(receipt, (1, 1, 1), ("", "mappeFeilet", "registreringFeilet"), strict=True)
     for xml in (*receipts, *map(error, ("serverfeil", "ikkefunnet", "ugyldigforespoersel"))):
         Xml(xml).validate()
 

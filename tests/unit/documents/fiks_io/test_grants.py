@@ -32,7 +32,7 @@ def grant(named: KeyPair, signer: KeyPair, age: int = 0, life: int = 120, **chan
         "exp": issued + life,
     }
     chain = [base64.b64encode(named.certificate.public_bytes(Encoding.DER)).decode()]
-    return jwt.encode(claims | changed, signer.key, "RS256", {"x5c": chain})
+    return jwt.encode(claims | changed, jwt.Key.load(signer.key, "RS256"), headers={"x5c": chain})
 
 
 def test_a_grant_is_used_once(maskinporten: Maskinporten, ours: KeyPair) -> None:

@@ -28,7 +28,8 @@ def test_each_definition_agrees_with_the_epsg_registry(epsg: int) -> None:
 
 @pytest.mark.parametrize(("epsg", "horizontal"), systems.HORIZONTAL_PART.items())
 def test_each_compound_code_has_that_horizontal_part(epsg: int, horizontal: int) -> None:
-    assert CRS(epsg).to_2d().name.removesuffix(" (N-E)") == CRS(horizontal).name
+    name = CRS(epsg).to_2d().name.removesuffix(" (N-E)")
+    assert CRS(horizontal).name in (name, name.replace("ETRS89-NOR [EUREF89]", "ETRS89"))
 
 
 @pytest.mark.parametrize(

@@ -63,7 +63,7 @@ async def provider(
         "iat": int(clock.now().timestamp()) - age,
         "payload_hash": hashlib.sha256(body).hexdigest(),
     }
-    headers = {"Authorization": f"Bearer {jwt.encode(claims, key, algorithm='HS256')}"}
+    headers = {"Authorization": f"Bearer {jwt.encode(claims, jwt.Key.load(key, 'HS256'))}"}
     return await client.post(path, content=json.dumps(reported), headers=headers)
 
 

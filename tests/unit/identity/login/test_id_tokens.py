@@ -39,7 +39,7 @@ def verified(changes: dict[str, object], access_token: str = ACCESS_TOKEN) -> di
         "exp": 600,
     } | changes
     claims |= {name: now + claims[name] for name in ("iat", "exp", "nbf") if name in claims}
-    token = jwt.encode(claims, KEY, algorithm="ES256", headers={"kid": "1"})
+    token = jwt.encode(claims, jwt.Key.load(KEY, "ES256"), headers={"kid": "1"})
     answer = {"id_token": token, "access_token": access_token}
     return oidc_client._verified_identity(PROVIDER, answer, "").claims
 

@@ -67,6 +67,8 @@ _TERRAIN = re.compile(
     r"|(?:mark|myr|vik|løkk|eng|grend|slett|kleiv|høgd)a$"
 )
 """An ending of many names of streets, but also of farms."""
+_FULL_WIDTH = {code + 0xFEE0: code for code in range(0x21, 0x7F)}
+"""ASCII's full-width forms. NFKC would also turn `1²` into house 12."""
 _ORDINAL = frozenset({"s", "de", "des", "te", "tes"})
 _POSTCODE_DIGITS = 4
 _POSTCODE = re.compile(r", ?(\d{4}) [^\W\d]{2}")
@@ -197,7 +199,8 @@ def with_flat(address: str, flat: str) -> str:
 
 
 def _normalised(typed: str) -> str:
-    return " ".join(unicodedata.normalize("NFKC", typed).lower().replace("\n", ", ").split())
+    text = unicodedata.normalize("NFC", typed).translate(_FULL_WIDTH)
+    return " ".join(text.lower().replace("\n", ", ").split())
 
 
 def _cut_more_houses(text: str) -> tuple[str, list[tuple[str, ...]]]:

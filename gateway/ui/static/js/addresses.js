@@ -237,4 +237,4 @@ function enhance() {
 
 enhance();
 document.addEventListener("focusin", enhance); // a row that was added since
-document.addEventListener("htmx:load", enhance);
+document.addEventListener("htmx:after:process", enhance);

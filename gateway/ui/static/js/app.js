@@ -64,6 +64,6 @@ watchNotices();
 cachePages();
 offerInstallation();
 clearOnLogout();
-document.body.addEventListener("htmx:load", (event) => {
-  if (event.detail.elt !== document.body) enhance(event.detail.elt);
+document.body.addEventListener("htmx:after:process", ({ target }) => {
+  if (target !== document.body) enhance(target);
 });

@@ -34,7 +34,7 @@ function cancel() {
 async function load(url, signal, focus) {
   const response = await fetch(url, { headers: { "HX-Request": "true", "HX-Target": pane.id }, signal });
   if (!response.ok || response.redirected) throw new Error(response.statusText);
-  window.htmx.swap(pane, await response.text(), { swapStyle: "innerHTML", swapDelay: 0, settleDelay: 0 });
+  window.htmx.swap({ target: pane, text: await response.text(), swap: "innerHTML" });
   pane.inert = pane.hidden = false;
   pane.scrollTop = 0;
   noteShown();

@@ -58,15 +58,16 @@ function preserveAcrossRefresh() {
   for (const name of ["pointerup", "pointercancel", "pointermove"]) {
     document.addEventListener(name, (event) => { isPressed &&= event.buttons > 0; });
   }
-  document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
-    if (detail.target.id !== "ko" || !detail.shouldSwap) return;
+  document.body.addEventListener("htmx:before:swap", (event) => {
+    const { target, text, swap } = event.detail.ctx;
+    if (target.id !== "ko" || swap === "none" || event.defaultPrevented) return;
     // Replacing a row between press and release would lose the click, so the refresh is repeated instead.
     if (isPressed) refresh("#ko");
-    if (isPressed || detail.serverResponse === latest) {
-      detail.shouldSwap = false;
+    if (isPressed || text === latest) {
+      event.preventDefault();
       return;
     }
-    latest = detail.serverResponse;
+    latest = text;
     const restoreFocus = rememberFocus();
     const scrolled = document.querySelector("#ko .scroll")?.scrollLeft ?? 0;
     queueMicrotask(() => { // runs after htmx's synchronous swap

@@ -19,7 +19,6 @@ function fetchPart(part) {
     return;
   }
   inFlight.add(name);
-  // Call htmx directly: an element that was just swapped in does not have its triggers attached yet.
   window.htmx?.ajax("GET", part.getAttribute("hx-get"), { source: part, headers }).catch(() => {});
 }
 
@@ -34,23 +33,22 @@ function fetchLater(part, pause) {
   }, pause);
 }
 
-function answered({ detail }) {
-  // Once htmx has replaced the fragment, it fires the event on a parent element.
-  const part = detail.requestConfig?.elt ?? detail.elt;
+function answered({ detail: { ctx } }) {
+  const part = ctx.sourceElement;
+  const status = ctx.text === undefined ? 0 : ctx.response.status;
   if (!isLive(part)) return;
   const name = nameOf(part);
   // Throttle frequently changing lists (`data-rest`, in milliseconds), so that they remain usable.
   const rest = Number(part.dataset.rest ?? 0);
   if (rest) {
-    setTimeout(() => finished(part, name, detail), rest);
+    setTimeout(() => finished(part, name, status), rest);
   } else {
-    finished(part, name, detail);
+    finished(part, name, status);
   }
 }
 
-function finished(part, name, detail) {
+function finished(part, name, status) {
   inFlight.delete(name);
-  const status = detail.xhr?.status ?? 0;
   if (status === 0 || status === 429 || status >= 500) {
     const before = failures.get(name) ?? 0;
     failures.set(name, before + 1);
@@ -90,8 +88,8 @@ function hasUnsavedInput(part) {
 const isPlaying = (part) => [...part.querySelectorAll("audio")].some((sound) => !sound.paused);
 
 // Whether the response was redirected, as to the login after the session ends. The old content then stays.
-function isAnotherPage({ xhr, pathInfo }) {
-  return new URL(xhr.responseURL).pathname !== new URL(pathInfo.requestPath, location).pathname;
+function isAnotherPage({ request, response }) {
+  return new URL(response.raw.url).pathname !== new URL(request.action, location).pathname;
 }
 
 // Reopen expanded `details` elements after a swap, matching them by title.
@@ -108,22 +106,26 @@ function preserveExpanded(part) {
   if (unfolded.length) queueMicrotask(unfold); // runs after htmx's synchronous swap
 }
 
-export function watchAnswers() {
-  document.body.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
-    if (hasUnsavedInput(detail.target)) detail.shouldSwap = false;
-    else if (detail.target.closest(".firm-case")) preserveExpanded(detail.target);
-  });
-  document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
-    const part = detail.target;
-    if (detail.requestConfig?.elt !== part || !isLive(part)) return;
-    if (isAnotherPage(detail)) {
-      detail.shouldSwap = false;
-    } else if (hasUnsavedInput(part) || isPlaying(part)) {
-      detail.shouldSwap = false;
-      held.add(nameOf(part));
-    } else {
-      preserveExpanded(part);
+function beforeSwap(event) {
+  const { ctx, tasks } = event.detail;
+  const part = ctx.target;
+  if (ctx.sourceElement === part && isLive(part)) {
+    const isHeld = !isAnotherPage(ctx) && (hasUnsavedInput(part) || isPlaying(part));
+    if (isHeld) held.add(nameOf(part));
+    if (isHeld || isAnotherPage(ctx)) {
+      event.preventDefault();
+      return;
     }
-  });
-  document.body.addEventListener("htmx:afterRequest", answered);
+    preserveExpanded(part);
+  }
+  for (const task of tasks.filter(({ type }) => type === "oob")) {
+    if (hasUnsavedInput(task.target)) tasks.splice(tasks.indexOf(task), 1);
+    else if (task.target.closest(".firm-case")) preserveExpanded(task.target);
+  }
+}
+
+export function watchAnswers() {
+  document.body.addEventListener("htmx:before:swap", beforeSwap);
+  // Once htmx has replaced the fragment, it fires the event on the document.
+  document.addEventListener("htmx:finally:request", answered);
 }

@@ -71,7 +71,7 @@ async function sendInOrder() {
   }
   const last = waiting.pop();
   if (refusal) {
-    window.htmx.swap("main", refusal, { swapStyle: "outerHTML", swapDelay: 0, settleDelay: 0 }, { select: "main" });
+    window.htmx.swap({ target: "main", select: "main", text: refusal, swap: "outerHTML" });
     refusal = "";
     scrollTo(0, 0);
     focusProblem();

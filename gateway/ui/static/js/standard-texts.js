@@ -78,7 +78,7 @@ function askAbout(event) {
 
 export function pickStandardTexts() {
   takeOver();
-  document.body.addEventListener("htmx:load", takeOver);
+  document.body.addEventListener("htmx:after:process", takeOver);
   document.addEventListener("click", askAbout);
   document.addEventListener("change", ({ target }) => {
     if (target.closest("[data-pick-texts]")) toggleText(target);

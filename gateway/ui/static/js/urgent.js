@@ -62,7 +62,7 @@ function showAnswer(form, { page, receipt }) {
     discardInput(form);
     history.replaceState(null, "", receipt);
   }
-  window.htmx.swap("main", page, { swapStyle: "outerHTML", swapDelay: 0, settleDelay: 0 }, { select: "main" });
+  window.htmx.swap({ target: "main", select: "main", text: page, swap: "outerHTML" });
   scrollTo(0, 0);
   document.querySelector("main").focus();
   focusProblem();

@@ -96,7 +96,7 @@ def lint(folder: Path) -> tuple[int, str]:
     done = subprocess.run(
         [program, "--no-cache"],
         cwd=folder,
-        env={"PYTHONPATH": str(folder)},
+        env={"PYTHONPATH": str(folder), "COLUMNS": "500"},  # or it wraps long titles
         capture_output=True,
         text=True,
         check=False,

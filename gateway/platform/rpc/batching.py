@@ -73,12 +73,11 @@ class Batcher:
         return len(batch) > 1
 
     async def _flush(self, group: _Group, batch: list[_Waiting]) -> None:
-        outcomes: Sequence[bytes | Exception]
+        outcomes: list[bytes | Exception]
         try:
-            outcomes = await self._send_together(group, batch)
+            outcomes = [*await self._send_together(group, batch)]
         except Exception as failure:
             outcomes = [failure] * len(batch)
-        outcome: bytes | Exception
         for waiting, outcome in zip(batch, outcomes, strict=True):
             if waiting.reply.done():  # its caller was cancelled
                 continue

@@ -7,7 +7,7 @@ processor time than most of them, so they share one.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable
 from typing import Any, NamedTuple
 
 from services.chassis.messages import Request

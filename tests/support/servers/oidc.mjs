@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
 import Provider from "oidc-provider";
+import { createMemoryAdapter } from "oidc-provider/lib/adapters/memory_adapter.js";
 
 const [secret, redirectUri] = process.argv.slice(2);
 const accounts = new Map();
@@ -13,10 +14,12 @@ const server = createServer();
 await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
 const issuer = `http://127.0.0.1:${server.address().port}`;
 
-// Instances share the package's in-memory store, so a new one differs only by its signing key.
+// Instances share one store, so a new one differs only by its signing key.
+const adapter = createMemoryAdapter();
 function withNewKey() {
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
   const made = new Provider(issuer, {
+    adapter,
     clients: [
       {
         client_id: "portal",

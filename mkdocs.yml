@@ -62,6 +62,7 @@ nav:
       - The case queue: behaviour/queue.md
       - Staff case page: behaviour/case-page.md
       - Objections: behaviour/objections.md
+      - Deadlines and reminders: deadlines.md
       - Conflicts and questions: behaviour/conflicts.md
       - Outages and advisories: behaviour/outages.md
       - Standard texts: behaviour/standard-texts.md

@@ -55,8 +55,7 @@ def _bill(work: Work, row: Case, job: MeterJob, *, even_if_repeated: bool = Fals
         line = _with_flat_of_old_meter(work.session, row.utility, job.line)
         _append(work, row, line)
         facts = _facts_of(line, local_day(work.now))
-        register.add(work.session, row.utility, facts, row.number or "")
-        register.refresh(work.session, row.utility, [each.key for each in facts])
+        register.record(work.session, row.utility, facts, row.number or "")
 
 
 def _with_flat_of_old_meter(session: Session, utility: str, line: MeterSwapView) -> MeterSwapView:
@@ -74,9 +73,7 @@ def _reverse(work: Work, row: Case) -> None:
     lines = select(MeterSwap.line).filter_by(case_id=row.id).order_by(MeterSwap.position)
     line = work.session.scalars(lines).all()[-1]
     _append(work, row, line.model_copy(update={"swap_id": new_id(), "reverses": line.swap_id}))
-    keys = _meters(line)
-    register.withdraw(work.session, row.utility, keys, MeterFact.case_number == row.number)
-    register.refresh(work.session, row.utility, keys, is_undone=True)
+    register.withdraw(work.session, row.utility, _meters(line), MeterFact.case_number == row.number)
 
 
 def _release_repeats(work: Work, row: Case, undone: MeterSwapView | None) -> None:

@@ -36,10 +36,8 @@ def flag(session: Session, utility: str, rows: Sequence[Fact], as_of: date, uplo
     )
     is_near = or_(*(register.is_among(x, places) for x in (MeterFact.plot, MeterFact.street)))
     near = select(MeterFact.key).where(MeterFact.utility == utility, is_near, ~is_listed)
-    omitted = []
-    for facts in register.facts_of(
-        session, utility, session.scalars(near.distinct()).all()
-    ).values():
+    omitted, unlisted = [], session.scalars(near.distinct()).all()
+    for facts in register.facts_of(session, utility, unlisted).values():
         last = facts[-1]
         is_due = not last.is_job or last.recorded_on + BOOKED_WITHIN <= as_of
         if is_due and last.kind != "corrected" and not (meter := derive(facts)).removed_on:

@@ -69,11 +69,7 @@ def import_meters(request: ImportMeters, work: Work) -> ImportedMeters:
     batch = Import(work, replace(_reader(work, mark), as_of=request.as_of), request.rows)
     if not request.dry_run:
         batch.store(request.upload)
-        work.record(
-            "meters_imported",
-            chain=f"utility:{work.actor.utility}",
-            facts={"count": len(batch.facts)},
-        )
+        work.record("meters_imported", chain=_chain(work), facts={"count": len(batch.facts)})
     return batch.outcome
 
 
@@ -86,29 +82,23 @@ def correct_meter(request: CorrectMeter, work: Work) -> MeterHistory:
         field = error.field if error.field in type(request).model_fields else "gnr"
         raise InvalidRequest(errors=[error.model_copy(update={"field": field})]) from None
     register.lock(work.session, work.actor.utility)
-    register.add(work.session, work.actor.utility, [fact])
-    register.refresh(work.session, work.actor.utility, [fact.key])
-    work.record(
-        "meter_corrected", chain=f"utility:{work.actor.utility}", facts={"meter": request.number}
-    )
+    register.record(work.session, work.actor.utility, [fact])
+    work.record("meter_corrected", chain=_chain(work), facts={"meter": request.number})
     return views.history(work.session, work.actor.utility, request.number)
 
 
 def withdraw_meter_fact(request: WithdrawMeterFact, work: Work) -> Nothing:
     identity.ensure_used(work, "meters")
-    session, utility, keys = work.session, work.actor.utility, [meter_key(request.number)]
-    register.lock(session, utility)
-    if not register.withdraw(
-        session, utility, keys, MeterFact.id == request.fact_id, MeterFact.case_number == ""
-    ):
+    which = (MeterFact.id == request.fact_id) & (MeterFact.case_number == "")
+    register.lock(work.session, work.actor.utility)
+    if not register.withdraw(work.session, work.actor.utility, [meter_key(request.number)], which):
         raise MeterNotFound
-    register.refresh(session, utility, keys)
-    work.record(
-        "meter_fact_withdrawn",
-        chain=f"utility:{work.actor.utility}",
-        facts={"meter": request.number},
-    )
+    work.record("meter_fact_withdrawn", chain=_chain(work), facts={"meter": request.number})
     return Nothing()
+
+
+def _chain(work: Work) -> str:
+    return f"utility:{work.actor.utility}"
 
 
 def _reader(work: Work, mark: str) -> RowReader:
@@ -196,9 +186,7 @@ def export_meter_swaps(_request: ExportMeterSwaps, work: Work) -> MeterOverview:
     utility = work.actor.utility
     register.lock(work.session, utility)
     if count := store.add_export(work.session, utility, work.now):
-        work.record(
-            "meter_swaps_exported", chain=f"utility:{work.actor.utility}", facts={"count": count}
-        )
+        work.record("meter_swaps_exported", chain=_chain(work), facts={"count": count})
     return store.overview(work.session, utility)
 
 

@@ -61,12 +61,8 @@ def list_near(
 
     `without_case` is the number of a case whose facts are left out.
     """
-    return list_meters(session, utility, _near(utility, places, keys), without_case)
-
-
-def _near(utility: str, places: Collection[Place], keys: Collection[str]) -> Select[str]:
     streets = {each.street.street_key for each in places}
-    return select(MeterFact.key).where(
+    near = select(MeterFact.key).where(
         MeterFact.utility == utility,
         or_(
             (MeterFact.plot != literal_column("''"))
@@ -75,6 +71,7 @@ def _near(utility: str, places: Collection[Place], keys: Collection[str]) -> Sel
             is_among(MeterFact.key, keys),
         ),
     )
+    return list_meters(session, utility, near, without_case)
 
 
 def at_place(meters: Iterable[Meter], place: Place) -> list[Meter]:
@@ -96,24 +93,25 @@ def list_meters(
 
 
 def add(session: Session, utility: str, facts: Sequence[Fact], case_number: str = "") -> None:
-    rows = [(*each, each.place.street.street_key) for each in facts]
-    values = {
-        "utility": utility,
-        "case_number": case_number,
-        "facts": json.dumps(rows, default=str),
-    }
-    session.execute(_ADD, values)
+    """Insert facts. The caller sets the flags, which `record` does for a few facts."""
+    rows = json.dumps([(*each, each.place.street.street_key) for each in facts], default=str)
+    session.execute(_ADD, {"utility": utility, "case_number": case_number, "facts": rows})
 
 
-def withdraw(session: Session, utility: str, keys: Collection[str], *which: Any) -> int:
-    """Delete some facts of these meters, and return their number. Call `refresh` afterwards."""
-    own = MeterFact.utility == utility, is_among(MeterFact.key, keys)
-    return len(session.scalars(delete(MeterFact).where(*own, *which).returning(MeterFact.id)).all())
+def record(session: Session, utility: str, facts: Sequence[Fact], case_number: str = "") -> None:
+    add(session, utility, facts, case_number)
+    _refresh(session, utility, [each.key for each in facts], is_undone=False)
 
 
-def refresh(
-    session: Session, utility: str, keys: Collection[str], *, is_undone: bool = False
-) -> None:
+def withdraw(session: Session, utility: str, keys: Collection[str], which: Any) -> bool:
+    """Delete some facts of these meters, and return whether there were any."""
+    facts = delete(MeterFact).filter_by(utility=utility).where(is_among(MeterFact.key, keys), which)
+    cases = session.scalars(facts.returning(MeterFact.case_number)).all()
+    _refresh(session, utility, keys, is_undone=any(cases))
+    return bool(cases)
+
+
+def _refresh(session: Session, utility: str, keys: Collection[str], *, is_undone: bool) -> None:
     """Bring the flags of these meters up to date with their facts.
 
     A meter that only a removal names is `unknown` if billing has others at its place, or if a job

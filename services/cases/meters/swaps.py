@@ -119,15 +119,9 @@ def follow_status(case: GuardedCase, before: Status) -> None:
         billing.set_line(case.work, row, job, None)
         session.delete(job)
     elif not (job or is_reopened):
-        session.add(
-            job := MeterJob(
-                case_id=row.id,
-                utility=row.utility,
-                done_on=_day_in_form(case) or row.completed_on,
-                missing=[],
-                is_waiting=True,
-            )
-        )
+        job = MeterJob(case_id=row.id, utility=row.utility, missing=[], is_waiting=True)
+        job.done_on = _day_in_form(case) or row.completed_on
+        session.add(job)
         settle(case, job)
 
 

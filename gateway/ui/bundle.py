@@ -32,6 +32,7 @@ STAFF_STYLES = (
     "staff",
     "standard-texts",
     "today",
+    "search",
     "queue",
     "workbench",
     "case-rules",

@@ -224,6 +224,7 @@ DUTY = (
 )
 EDITOR = (
     "/i-dag",
+    "/sok",
     "/bilder/news:{post}",
     "/fagdager",
     "/fagdager/ny",

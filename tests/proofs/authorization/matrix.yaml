@@ -696,6 +696,7 @@
     GET /:
     GET /start:
     GET /i-dag:
+    GET /sok:
     GET /api/v1/operator/menu-counts:
     GET /neste:
     POST /kolonner: {form: {columns: type}}

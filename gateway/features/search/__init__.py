@@ -1,0 +1,1 @@
+"""The staff's search across cases, firms, properties, meters, orders and incidents."""

@@ -1,0 +1,3 @@
+help:
+  operator:
+    /sok: ansatt#startsiden-og-menyen

@@ -1,0 +1,3 @@
+search:
+  everything: Search the portal
+  submit: Show results

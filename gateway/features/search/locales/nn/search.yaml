@@ -1,0 +1,3 @@
+search:
+  everything: Søk i portalen
+  submit: Vis treff

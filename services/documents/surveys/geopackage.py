@@ -18,6 +18,13 @@ _UNLIST_DROPPED = """
     DELETE FROM {} WHERE lower(table_name) NOT IN (SELECT lower(name) FROM sqlite_master)
 """
 """A table that is dropped with SQL stays listed."""
+_RENAMED = """
+    SELECT 1 FROM gpkg_geometry_columns g, sqlite_master m, pragma_table_info(m.name) c
+    WHERE lower(g.table_name) NOT IN (SELECT lower(name) FROM sqlite_master)
+    AND m.type = 'table' AND m.sql NOT LIKE 'CREATE VIRTUAL%' AND c.name = g.column_name
+    AND lower(m.name) NOT IN (SELECT lower(table_name) FROM gpkg_contents)
+"""
+"""So does one that is renamed, whose features would be lost."""
 
 
 def read(content: bytes, reading: LayerContent) -> None:
@@ -27,6 +34,8 @@ def read(content: bytes, reading: LayerContent) -> None:
             # QGIS leaves WAL mode on, which needs files beside this one.
             database.deserialize(b"".join((content[:18], b"\1\1", memoryview(content)[20:])))
             _check(database, len(content))
+            if database.execute(_RENAMED).fetchone():
+                raise Unusable("unreadable")
             for listing in ("gpkg_geometry_columns", "gpkg_contents"):
                 database.execute(_UNLIST_DROPPED.format(listing))
             tables = [_table(database, each) for each in database.execute(_TABLES).fetchall()]

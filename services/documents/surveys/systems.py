@@ -109,7 +109,10 @@ _DATUMS = {
     UTM: re.compile(r"\b(?:EUR 89|EUREF|ETR[SF]|GRS (?:19)?80)\b"),
 }
 """Names of a datum or its ellipsoid, with a space between words. `EUR_M` is ArcInfo's ED50."""
-_SOME_DATUM = re.compile(r"(?<!VERT )\b(?:DATUM(?! NN)|SPHEROID|ELLIPSOID|NGO|NAD|BESSEL|WGS)\b")
+_SOME_DATUM = re.compile(
+    r"(?<!VERT )\b(?:DATUM(?! NN)|SPHEROID|ELLIPSOID|NGO|NAD|BESSEL|WGS)\b|^PROJECTION UTM ZONE"
+)
+"""A datum that is named, or that a `.prj` in ArcInfo's keyword format should have named."""
 _LONGEST_REMARK = 1000
 _DEFINITION = re.compile(r"(?:PROJ|GEOG|GEOD|COMPD_|COMPOUND|BOUND)CR?S ?\[|\+proj=", re.IGNORECASE)
 """The start of well-known text, such as a `.prj` holds, or of a PROJ string."""

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import io
+import sqlite3
 import struct
 import warnings
 import zipfile
+from contextlib import closing
 
 import pytest
 from pyogrio import raw
@@ -39,6 +41,15 @@ def test_a_geopackage_that_fails_the_integrity_check_is_refused(tmp_path):
     struct.pack_into(">I", content, 36, 99)  # the number of free pages
 
     assert read(bytes(content), "pipes")[0]["fault"] == "unreadable"
+
+
+def test_a_geopackage_with_a_table_under_another_name_than_the_listed_one_is_refused(tmp_path):
+    for layer in ("vann", "avlop"):
+        write_pipes(file := tmp_path / "a.gpkg", layer=layer, append=layer == "avlop")
+    with closing(sqlite3.connect(file)) as database:
+        database.executescript("PRAGMA legacy_alter_table = ON; ALTER TABLE vann RENAME TO nytt")
+
+    assert read(file.read_bytes(), "pipes")[0].get("fault") == "unreadable"
 
 
 def test_an_undefined_system_in_a_geopackage_is_reported_as_missing(tmp_path):

@@ -57,6 +57,7 @@ def test_each_compound_code_has_that_horizontal_part(epsg: int, horizontal: int)
         ("Projection UTM\nZone 32\nDatum EUR_M\nSpheroid INT1909", 23032),
         ("Projection UTM\nZone 32\nDatum ETR89\nSpheroid GRS80", 25832),
         ("Projection UTM\nZone 32\nDatum DHDN\nUnits METERS", None),
+        ("Projection UTM\nZone 32\nDat", None),
         ("Projection UTM\nZone 32\nSpheroid CLARKE1866", None),
         ("NGO48 UTM 32", None),
         ("WGS 72 / UTM zone 32N", None),

@@ -15,7 +15,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.tables import STATUSES
 from services.chassis.norway.cadastral_cells import WrongCadastralCell, read_cadastral, read_whole
 from services.chassis.norway.numbers import AmbiguousNumber
-from services.chassis.norway.places import may_have_label, parse_street, with_flat
+from services.chassis.norway.places import may_have_label, parse_street, with_flat, with_house
 from services.chassis.norway.same_place import Place
 from services.chassis.tables import folded, is_active
 from services.chassis.tables.contents import EMPTY
@@ -133,10 +133,8 @@ def _address(row: Mapping[str, str]) -> str:
     if "".join(parse_street(address).street[:1]) in _POST_BOX:
         return ""
     house, letter, flat = (_cell(row, name) for name in ("house", "letter", "flat"))
-    if house and parse_street(address).number is None:
-        address = f"{address} {house}"
-    elif house and parse_street(f"gate {house}").number != parse_street(address).number:
-        _refuse("house", "meter_columns_differ")
+    if house:
+        address = with_house(address, house) or _refuse("house", "meter_columns_differ")
     named = parse_street(address)
     if letter and named.number is None:  # the house number is in a column that is not read
         _refuse("address", "meter_house_missing")

@@ -24,15 +24,14 @@ ColumnContent = Literal[
 """What the cells of a column look like."""
 ACTIVE = (
     *("aktiv", "active", "ibruk", "idrift", "inuse", "montert", "installert", "godkjent"),
-    *("ja", "j", "yes", "y", "x", "true", "sann", "1"),
+    *("ja", "j", "yes", "y", "x", "true", "sann", "1", "ok"),
 )
 """The values of a status column, spelled like headers, for which a row is imported."""
 STATUSES = [
     *ACTIVE,
     *("nedtatt", "demontert", "fjernet", "utgatt", "byttet", "kassert", "opphort", "avsluttet"),
     *("inaktiv", "ikkeaktiv", "ikkeibruk", "passiv", "lager", "palager", "inactive", "removed"),
-    *("sperret", "utestengt", "suspendert", "deaktivert", "last", "sluttet", "slettet", "avslatt"),
-    *("nei", "n", "no", "false", "usann", "0"),
+    *("deaktivert", "slettet", "nei", "n", "no", "false", "usann", "0"),
 ]
 """The values by which a status column is recognised."""
 
@@ -48,7 +47,7 @@ class ColumnSpec(Message):
     contents: dict[str, ColumnContent] = {}
     """What most cells must look like, by field. Other fields take any text."""
     words: dict[str, list[str]] = {}
-    """Values, spelled like the headers, of which a field's column must have at least one."""
+    """Values, spelled like the headers, that a status column may have without a question."""
 
 
 class TableOptions(Message):

@@ -16,7 +16,8 @@ or in a municipality that the utility does not serve.
 """
 _PARTS = ("gnr", "bnr", "fnr", "snr")
 _LONGEST = 100
-_NUMBER = re.compile(r"(\d{1,5})(?:[.,]00?)?")
+NUMBER = re.compile(r"(\d{1,5}|0{2,4}\d{4})(?:[.,]00?)?")
+"""A part of a cadastral number, also padded with zeros or with a spreadsheet's decimals."""
 _HYPHENATED = re.compile(r"\d{1,5} ?[-–] ?\d{1,5}")
 KOMMUNENR = re.compile(r"\D*(\d?)[\s.,]?(\d{3})(?:[.,]00?)?\D*")
 """Also with a spreadsheet's thousands separator or decimals, or with the name: `4 601 Bergen`."""
@@ -81,6 +82,6 @@ def renumbered() -> dict[str, str]:
 
 
 def _part(name: str, written: str) -> int:
-    if found := _NUMBER.fullmatch(written if written.strip("0.,-– ") else "0"):
+    if found := NUMBER.fullmatch(written if written.strip("0.,-– ") else "0"):
         return int(found[1])
     raise WrongCadastralCell(name, "no_plot" if name == "gnr" else "invalid", written)

@@ -57,8 +57,10 @@ _MORE_HOUSE = re.compile(r" ?([-–/+&]|og |til |,(?= ?\d)) ?(\d{1,3}|(?=[a-z]\b
 """A further house in `12-14`, `7A-C` or `2, 4 og 6`."""
 _TO = ("-", "–", "til ")
 _TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?|,")
+_BUILDINGS = ("bygg", "blokk", "hus", "hytte", "tomt")
+"""In an address without a street, the number after these is the house."""
 _ROOM = re.compile(
-    r"bygg|blokk|hus|hytte|tomt|inngang|seksjon|postboks|pb|hybel|etasje|etg|bad|wc|lager|verksted"
+    "|".join(_BUILDINGS) + r"|inngang|seksjon|postboks|pb|hybel|etasje|etg|bad|wc|lager|verksted"
     r"|rom|kum|bod|garasje|(?:vann|vass)?mål[ae]r|kjell[ae]r|(?:vaske|fyr|bade|kjeller)rom"
 )
 """A word that may be followed by a number, but names no street."""
@@ -69,6 +71,8 @@ _TERRAIN = re.compile(
 """An ending of many names of streets, but also of farms."""
 _FULL_WIDTH = {code + 0xFEE0: code for code in range(0x21, 0x7F)}
 """ASCII's full-width forms. NFKC would also turn `1²` into house 12."""
+_NUMBERED_STREETS = (("gate",), ("vei",), ("veg",))
+"""With these, a number is the street's name, as in `Gate 3`."""
 _ORDINAL = frozenset({"s", "de", "des", "te", "tes"})
 _POSTCODE_DIGITS = 4
 _POSTCODE = re.compile(r", ?(\d{4}) [^\W\d]{2}")
@@ -193,6 +197,14 @@ def may_have_label(text: str) -> bool:
     return "nr" in text or "nummer" in text or "matrikkel" in text
 
 
+def with_house(address: str, house: str) -> str | None:
+    """Add a house number to a street. None if the address already names another house."""
+    named = parse_street(address)
+    if named.number is None or named.street in _NUMBERED_STREETS:
+        return f"{address} {house}"
+    return address if parse_street(f"gate {house}").number == named.number else None
+
+
 def with_flat(address: str, flat: str) -> str:
     """Add a flat to a street address. The comma sets it apart, as it does a town."""
     return f"{address}, {flat}" if address and flat else address
@@ -241,7 +253,8 @@ def _is_flat(house: int, joint: str, further: str) -> bool:
     if not _FLOOR_AND_FLAT.fullmatch(further):
         return False
     span = int(further) - house
-    return not 0 < span <= (house / 2 if joint in _TO and span % 2 == 0 else 2)
+    longest = 2 if joint not in _TO else _LONGEST_ROW if span % 2 else house
+    return not 0 < span <= longest
 
 
 def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[str]:
@@ -272,13 +285,14 @@ def _house_numbers_in(tokens: list[str]) -> list[int]:
     A number is part of the name if the name goes on, as in `Kong Olav 5s gate 10`.
     """
     ranks: dict[int, tuple[int, bool]] = {}
+    is_room = bool(tokens) and tokens[0] not in _BUILDINGS and _ROOM.fullmatch(tokens[0])
     for at in (at for at, token in enumerate(tokens) if at and _is_house_number(token)):
         rest = [x for x in tokens[at + 1 : at + 3] if x not in _ORDINAL]
         if ends_street_name(tokens[at - 1]):
             return [at]
         if rest and is_street_word(rest[0]):
             ranks.clear()
-        elif _likeness(tokens[at - 1]) or not (ranks or (at == 1 and _ROOM.fullmatch(tokens[0]))):
+        elif _likeness(tokens[at - 1]) or not (ranks or (at == 1 and is_room)):
             ranks[at] = _likeness(tokens[at - 1]), len(tokens[at]) < _POSTCODE_DIGITS
     return [at for at, rank in ranks.items() if rank == max(ranks.values())]
 

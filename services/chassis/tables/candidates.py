@@ -6,10 +6,12 @@ from collections.abc import Collection, Sequence
 from datetime import date
 
 from services.chassis.messages.tables import ColumnSpec
-from services.chassis.tables.contents import fits, has_value
+from services.chassis.tables.contents import fits, has_value, is_active
 from services.chassis.tables.headers import end_of_period, folded, is_earlier, name_of, resembles
 
 _NEW = ("ny", "new")
+_CODES = {"0", "n"}
+"""These mean "no" beside a "yes". Alone or among other codes, they may mean "normal"."""
 
 
 class Candidates:
@@ -27,14 +29,16 @@ class Candidates:
     def best(self, field: str, free: Sequence[int]) -> int:
         """Return the column to read unless the user chooses, or 0.
 
-        A column that does not fit is left out if it could refuse rows that are whole without it.
+        A column that does not fit is left out if it could refuse rows that are whole without it,
+        but not if its words tell active rows from inactive ones.
         """
         latest = self._latest(free)
         filled = [number for number in latest if self._cells(field, number)]
         is_needed = field in self.spec.required or self.spec.contents.get(field) == "address"
         fitting = [number for number in filled if self._fits(field, number)]
         empty = [number for number in latest if number not in filled]
-        return next(iter([*fitting, *(filled if is_needed else ()), *empty]), 0)
+        needed = [n for n in filled if is_needed or self._has_both_statuses(field, n)]
+        return next(iter([*fitting, *needed, *empty]), 0)
 
     def doubts(self, field: str, read: int, used: Collection[int]) -> list[int]:
         """Return the candidates to ask about; none if `read` is the only plausible choice."""
@@ -55,7 +59,8 @@ class Candidates:
             return named if self.has_twin(read, named) else []
         if own and read in fitting:
             rivals = [n for n in fitting if self._cells(field, n) != own]
-            return [read, *rivals] if rivals else []
+            is_second = content == "address" and named[:1] != [read] and named[0] not in filled
+            return [read, *rivals] if rivals or is_second else []
         return list(dict.fromkeys([*fitting, *filled]))
 
     def has_twin(self, number: int, others: Collection[int]) -> bool:
@@ -74,7 +79,8 @@ class Candidates:
         """
         key_words = [word for key in self.spec.required[:1] for word in self.spec.headers[key]]
         has_new_key = any(
-            name.startswith(_NEW) and resembles(name, key_words) for name in self.names.values()
+            name.startswith(_NEW) and resembles(name, key_words) and self._has_digits(number)
+            for number, name in self.names.items()
         )
 
         def rank(number: int) -> tuple[object, ...]:
@@ -94,11 +100,22 @@ class Candidates:
         cells = enumerate(row.get(number, "") for row in self.rows)
         return {at: cell for at, cell in cells if has_value(cell, self.spec.contents.get(field))}
 
+    def _has_digits(self, number: int) -> bool:
+        cells = "".join(row.get(number, "") for row in self.rows)
+        return not self.rows or any(map(str.isdecimal, cells))
+
+    def _words(self, field: str, number: int) -> set[str]:
+        return {folded(cell) or cell for cell in self._cells(field, number).values()}
+
+    def _has_both_statuses(self, field: str, number: int) -> bool:
+        known = self._words(field, number).intersection(self.spec.words.get(field, ())) - _CODES
+        return len(set(map(is_active, known))) == 2
+
     def _fits(self, field: str, number: int) -> bool:
-        cells = self._cells(field, number)
-        if words := self.spec.words.get(field):
-            return any((folded(cell) or cell) in words for cell in cells.values())
-        content = self.spec.contents.get(field)
+        if known := self.spec.words.get(field):
+            words = self._words(field, number)
+            return words.issubset(known) and not words <= _CODES
+        cells, content = self._cells(field, number), self.spec.contents.get(field)
         return not content or fits([(x, self._row(at)) for at, x in cells.items()], content)
 
     def _row(self, at: int) -> dict[str, str]:

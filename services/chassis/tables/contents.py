@@ -8,9 +8,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 
+from services.chassis import clock
 from services.chassis.messages.tables import ACTIVE, ColumnContent
-from services.chassis.norway.cadastral_cells import KOMMUNENR, read_whole
-from services.chassis.norway.places import looks_like_address, parse_street
+from services.chassis.norway.cadastral_cells import KOMMUNENR, NUMBER, read_whole
+from services.chassis.norway.places import looks_like_address, parse_street, with_house
 from services.chassis.tables.dates import is_stand_in, read_date, read_serial
 from services.chassis.tables.errors import NoTable
 from services.chassis.tables.headers import folded
@@ -21,7 +22,6 @@ EMPTY = frozenset({"", "NULL", "null", "(null)", "\\N", "#N/A", "#I/T", "N/A", "
 SAMPLED_ROWS, SAMPLED_VALUES, LONGEST_CELL = 20_000, 30, 300
 Check = Callable[[str, Mapping[str, str]], object]
 """Takes a cell, and the cells that the row's headers suggest for the other fields."""
-_INTEGER = re.compile(r"\d{1,5}(?:[.,]00?)?")
 _NUMERIC_DATE = re.compile(r"\d{1,4}[-./]\d{1,2}[-./]\d{1,4}")
 
 
@@ -50,7 +50,7 @@ def has_value(cell: str, content: ColumnContent | None) -> bool:
 
 def is_active(status: str) -> bool:
     """Return whether a row is current by its status cell, which may be empty."""
-    return (folded(status) or status) in ("", "ok", *ACTIVE)
+    return (folded(status) or status) in ("", *ACTIVE)
 
 
 def _digits(cell: str) -> int:
@@ -74,23 +74,28 @@ def _is_address(cell: str, row: Mapping[str, str]) -> bool:
     return "@" not in cell and looks_like_address(f"{cell} 1" if has_house else cell)
 
 
-def _is_house(cell: str, address: str) -> bool:
-    number = parse_street(f"gate {cell}").number if cell[0].isdecimal() else None
-    return number is not None and parse_street(address).number in (None, number)
+def _is_house(cell: str, row: Mapping[str, str]) -> object:
+    is_number = cell[0].isdecimal() and parse_street(f"gate {cell}").number is not None
+    return is_number and with_house(row.get("address", ""), cell)
+
+
+def _is_removal(cell: str) -> object:
+    is_ahead = (day := read_date(cell)) and day > clock.today()  # such as the end of a seal
+    return not is_ahead and (_is_date(cell) or (folded(cell) or cell) in ACTIVE)
 
 
 CHECKS: dict[ColumnContent, Check] = {
     "serial_number": lambda cell, _: _digits(cell) and not _NUMERIC_DATE.fullmatch(cell),
     "address": _is_address,
-    "house": lambda cell, row: _is_house(cell, row.get("address", "")),
+    "house": _is_house,
     "letter": lambda cell, _: len(cell) == 1 and cell.isalpha(),
-    "flat": lambda cell, _: _digits(cell) or len(cell) == 1,
+    "flat": lambda cell, _: _digits(cell) or (len(cell) == 1 and cell.upper() not in "JN"),
     "kommunenr": lambda cell, _: KOMMUNENR.fullmatch(cell),
-    "plot": lambda cell, row: read_whole(cell) or (_INTEGER.fullmatch(cell) and "bnr" in row),
-    "integer": lambda cell, _: _INTEGER.fullmatch(cell),
+    "plot": lambda cell, row: read_whole(cell) or (NUMBER.fullmatch(cell) and "bnr" in row),
+    "integer": lambda cell, _: NUMBER.fullmatch(cell),
     "reading": lambda cell, _: _is_reading(cell),
     "date": lambda cell, _: _is_date(cell),
-    "date_or_yes": lambda cell, _: _is_date(cell) or (folded(cell) or cell) in ACTIVE,
+    "date_or_yes": lambda cell, _: _is_removal(cell),
     "orgnr": lambda cell, _: _digits(cell) in (8, 9, 10),
     "email": lambda cell, _: "@" in cell,
     "phone": lambda cell, _: _digits(cell) >= len("02345"),
@@ -98,6 +103,6 @@ CHECKS: dict[ColumnContent, Check] = {
 
 
 def fits(cells: Sequence[tuple[str, Mapping[str, str]]], content: ColumnContent) -> bool:
-    """Return whether at least half of the distinct cells look like the content."""
-    distinct = dict(reversed(cells))
-    return 2 * sum(bool(CHECKS[content](*each)) for each in distinct.items()) >= len(distinct)
+    """Return whether at least half of the distinct cells look like the content in all rows."""
+    unlike = {cell for cell, row in cells if not CHECKS[content](cell, row)}
+    return 2 * len(unlike) <= len(dict(cells))

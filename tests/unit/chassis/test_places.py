@@ -43,6 +43,8 @@ from services.chassis.norway.places import parse_street
         ("Vikegata 2, 101", "Vikegata", "2", "leil. 101"),
         ("Vikegata 87, 101", "Vikegata", "87", "leil. 101"),
         ("Vikegata 100-104", "Vikegata", "100 102 104", ""),
+        ("Vikegata 101-104", "Vikegata", "101 102 103 104", ""),
+        ("Hytte 12", "Hytte", "12", ""),
         ("Vikegata 1-4", "Vikegata", "1 2 3 4", ""),
         ("Vikegata 12-45", "Vikegata", "", ""),
         ("Vikegata 12/14", "Vikegata", "12 14", ""),

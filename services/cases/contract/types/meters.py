@@ -52,7 +52,7 @@ METER_COLUMNS = ColumnSpec(
         ],
         "bnr": ["bruksnummer", "bruksnr", "bnr"],
         "fnr": ["festenummer", "festenr", "fnr"],
-        "snr": ["seksjonsnummer", "seksjonsnr", "snr", "seksjon"],
+        "snr": ["seksjonsnummer", "seksjonsnr", "snr"],
         "reading": [
             *("nymalerstand", "nystand"),
             *("sistemalerstand", "malerstand", "malerstandm", "malarstand", "sistestand"),

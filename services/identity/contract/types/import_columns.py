@@ -6,6 +6,7 @@ from services.chassis.messages.tables import STATUSES, ColumnSpec
 
 _ORGNR = ["orgnr", "organisasjonsnummer", "orgnummer", "organisasjonsnr", "organisationnumber"]
 _STATUS = ["status", "aktiv", "active"]
+_STATUSES = [*STATUSES, "sperret", "utestengt", "suspendert", "last", "sluttet", "avslatt"]
 _EMAIL = ["epost", "epostadresse", "epostadressa", "email", "mail"]
 
 FIRM_COLUMNS = ColumnSpec(
@@ -24,7 +25,7 @@ FIRM_COLUMNS = ColumnSpec(
     required=["orgnr", "name", "municipality", "phone", "post", "professions"],
     with_fallback=["phone"],
     contents={"orgnr": "orgnr", "phone": "phone", "post": "email"},
-    words={"status": STATUSES},
+    words={"status": _STATUSES},
 )
 USER_COLUMNS = ColumnSpec(
     headers={
@@ -37,5 +38,5 @@ USER_COLUMNS = ColumnSpec(
     },
     required=["email", "name", "orgnr", "roles"],
     contents={"email": "email", "orgnr": "orgnr"},
-    words={"status": STATUSES},
+    words={"status": _STATUSES},
 )

@@ -187,6 +187,12 @@ COLUMNS = [  # headers and cells after the number; what is read; the candidates 
     ("Nedtatt", "Ja", {"removed_on": "Ja"}, {}),
     ("Status", "Avlest", {}, {"status": [2]}),
     ("Aktiv", "USANN", {"status": "USANN", "removed_on": ""}, {}),
+    ("Utgått dato", "31.12.2071", {}, {"read_on": [2], "removed_on": [2]}),
+    ("Leilighet", "J", {}, {"flat": [2]}),
+    ("Gate;Husnr", "Gate 3;14", {"address": "Gate 3", "house": "14"}, {}),
+    ("Gnr;Bnr", "00000164;0000023", {"gnr": "00000164", "bnr": "0000023"}, {}),
+    ("Anleggsadresse;Adresse", ";Lia 1", {"address": "Lia 1"}, {"address": [3]}),
+    ("Stand;Ny måler;Ny stand", "1;Nei;1500", {"reading": "1500"}, {"reading": [4, 2]}),
 ]
 
 
@@ -197,6 +203,33 @@ def test_the_contents_choose_a_column_or_the_import_asks(headers, cells, values,
 
     assert read_meter_file(opened).batches == [{2: {"number": "72000003", **values}}]
     assert {x.field: [c.number for c in x.candidates] for x in opened.layout.questions} == asked
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "field", "is_asked"),
+    [
+        ("Status", "Aktiv,Nedtatt,OK", "status", False),
+        ("Status", "1,0", "status", False),
+        ("Status", "Nedtatt", "status", False),
+        ("Status", "Aktiv,Nedtatt,Sanert", "status", True),
+        ("Status", "Aktiv,Stengt", None, True),
+        ("Status", "Aktiv,Sperret", None, True),
+        ("Status", "Avlest,Byttet", None, True),
+        ("Status", "0", None, True),
+        ("Tilstand", "0,1,2", None, True),
+        ("Tilstand", "N,B", None, True),
+        ("Seksjon", "1,2,A,B", None, False),
+        ("Hnr", "1,1,1", "flat", False),
+    ],
+)
+def test_a_column_is_judged_by_all_its_values(header, cells, field, is_asked):
+    rows = "".join(f"{n};Lia {n};{x}\n" for n, x in enumerate(cells.split(","), start=1))
+    opened = OpenedTable(
+        f"Målernr;Adresse;{header}\n{rows}".encode(), METER_COLUMNS, TableOptions()
+    )
+
+    assert {number: name for name, number in opened.columns.mapping.items()}.get(3) == field
+    assert bool(opened.layout.questions) == is_asked
 
 
 def test_a_column_is_judged_also_by_values_far_down():
@@ -243,7 +276,7 @@ def test_only_a_status_that_says_so_is_imported_as_in_use(status):
 
     assert [each.removed_on for each in rows] == [None, date(2026, 12, 30)]
     with pytest.raises(InvalidRequest):
-        read(f"{header}1;Vei 1;Sanert".encode())
+        read_all(f"{header}3;Vei 3;Nedtatt\n1;Vei 1;Sanert".encode())
 
 
 @pytest.mark.parametrize("dates", ["Avlest dato", "Dato 2026"])

@@ -170,6 +170,7 @@ class CasesService:
     lapse_approvals = sweep(completion_sweeps.lapse_approvals, every=60)
     learn_place_words = sweep(search_sweeps.learn_place_words, every=600)
     publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)
+    store_stages = sweep(reports_sweeps.store_stages, every=300, pace=0.2)
     repair_handling_rounds = sweep(reports_sweeps.repair_handling_rounds, every=600, pace=60)
     update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
     extend_feeds = sweep(feed_sweeps.extend_feeds, every=1, pace=0.5)

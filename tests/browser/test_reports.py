@@ -1,4 +1,4 @@
-"""The report on handling times, from the menu to the spreadsheet and the printer."""
+"""The statistics, from the page to the spreadsheet and the printer."""
 
 from __future__ import annotations
 
@@ -12,10 +12,11 @@ def test_approver_reads_downloads_and_prints_the_report(new_client: NewWindow) -
     window = new_client("operator")
     window.log_in(*STAFF["approver"])
     page = window.page
-    page.get_by_role("navigation").get_by_role("link", name="Rapporter").click()
-    expect(page.locator("h1")).to_have_text("Rapport om saksbehandlingen")
-    for title in ("Saker inn og ut", "Hendelser per måned"):
-        expect(page.get_by_role("img", name=title)).to_be_visible()
+    window.open("/rapporter")
+    expect(page.locator("h1")).to_have_text("Statistikk")
+    page.get_by_role("link", name="Alt", exact=True).click()
+    expect(page.get_by_role("img", name="Behandlingstid per måned")).to_be_visible()
+    for title in ("Behandlingstid per måned", "Hendelser per måned"):
         expect(page.get_by_role("region", name=title).locator("tbody tr")).to_have_count(12)
 
     with page.expect_download() as download:

@@ -31,7 +31,6 @@ help:
     /saker/{case_id}/kart: saksbehandling
     /saker/{case_id}/rett-foretak: saksbehandling#rett-eller-bytt-foretak
     /saker/{case_id}/versjoner: saksbehandling
-    /statistikk: finne-i-koen#hva-mangler-oftest
     /ubesvarte: finne-i-koen#mangelbrev-ingen-har-svart-pa
 permissions:
   decide_cases: [approver]

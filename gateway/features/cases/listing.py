@@ -16,7 +16,7 @@ from services.cases.contract.types.overview import CaseFilters
 
 FILTERS = (
     "status", "type", "waiting_on", "zone", "assignee", "firm", "my_turn", "due", "urgent", "sort",
-    "task", "fitter", "news",
+    "task", "fitter", "news", "figure", "since", "until",
 )  # fmt: skip
 ALL_CASES_TAB = "alle"
 """The slug of the unfiltered tab, which both portals have."""
@@ -51,6 +51,9 @@ class ListingQuery(BaseModel):
     task: list[str] = Field(default=[], max_length=10)
     fitter: str = Field(default="", max_length=120)
     news: str = Field(default="", max_length=5)
+    figure: str = Field(default="", max_length=20)
+    since: str = Field(default="", max_length=10)
+    until: str = Field(default="", max_length=10)
     sort: str = Field(default="", max_length=20)
     cursor: str = Field(default="", max_length=1000)
 

@@ -23,7 +23,6 @@ help:
     /ny-hendelse: vakt#nar-noen-ringer-til-deg
     /tavle: vakt#vakttavlen
     /skjermer: vakt#vakttavlen
-    /vaktstatistikk: vakt
 modules:
   duty_centre:
     - /hendelser

@@ -1,4 +1,4 @@
-"""The report on volumes, handling times, backlog, orders and incidents: page, JSON and CSV.
+"""Statistics on stages, volumes, backlog, deficiencies, orders and incidents: page, JSON and CSV.
 
-Imports no other feature.
+May import `cases`, whose queue lists the cases of a figure.
 """

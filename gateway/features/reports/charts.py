@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import accumulate
 
 from gateway.features.reports.sections import IN_TIME, Section
-from gateway.features.reports.tables import SHARE, Row
+from gateway.features.reports.tables import Row
 
 MAX_INTERVALS = 5
 """The most intervals between the gridlines of an axis."""
@@ -39,7 +39,7 @@ def chart_of(section: Section, rows: Sequence[Row]) -> Chart:
     """Scale the section's series to an axis that starts at zero and has whole-number gridlines."""
     spans = [_spans(section, row) for row in rows]
     largest = max((end for bar in spans for _, end in bar), default=0)
-    ticks = _ticks(100 if SHARE in section.series else largest)
+    ticks = _ticks(largest)
     scale = 100 / ticks[-1]
     bars = [
         [
@@ -58,8 +58,6 @@ def chart_of(section: Section, rows: Sequence[Row]) -> Chart:
 
 def _spans(section: Section, row: Row) -> list[tuple[float, float]]:
     values = [_value(row, name) for name in section.series]
-    if section.layout == "beside":
-        return [(0, value) for value in values]
     ends = list(accumulate(values)) if section.layout == "stacked" else values
     return list(zip([0, *ends], ends, strict=False))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from gateway.features.reports.report import HandlingTimesReport
 from gateway.features.reports.sections import Section
-from gateway.features.reports.tables import MEASURES, tables_of
+from gateway.features.reports.tables import MEASURES, stages_of, tables_of
 from gateway.platform.formats.spreadsheet import BOM, lines
 from gateway.platform.rpc import ServiceUnavailable
 from gateway.platform.texts import texts
@@ -18,9 +18,13 @@ def as_csv(report: HandlingTimesReport, language: Language) -> str:
     say = texts().bound(language)
     header = [say("report.table"), say("report.row"), say("counts.since"), say("counts.until")]
     rows = [header + [say(f"report.measure.{name}") for name in MEASURES]]
-    for group, table in tables_of(report, language).items():
-        today = (report.backlog.on, report.backlog.on)
-        days = today if group in BACKLOG_GROUPS else (report.since, report.until)
+    today, period = (report.backlog.on, report.backlog.on), (report.since, report.until)
+    tables = [
+        (group, table, today if group in BACKLOG_GROUPS else period)
+        for group, table in tables_of(report, language).items()
+    ]
+    tables += [("stage", stages_of(x, language), (x.since, x.until)) for x in report.periods]
+    for group, table, days in tables:
         rows += [
             [say(f"report.group.{group}"), row.label, *(day.isoformat() for day in days)]
             + [_number(row.values.get(name)) for name in MEASURES]

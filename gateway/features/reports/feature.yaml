@@ -10,3 +10,5 @@ chapters:
 help:
   operator:
     /rapporter: rapporter
+    /statistikk: rapporter
+    /vaktstatistikk: rapporter

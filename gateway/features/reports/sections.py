@@ -8,6 +8,7 @@ from typing import Literal
 from gateway.features.reports.tables import SHARE
 
 SectionName = Literal[
+    "months",
     "volumes",
     "times",
     "deadlines",
@@ -20,19 +21,19 @@ SectionName = Literal[
     "incidents",
     "severity",
 ]
-Layout = Literal["beside", "stacked", "overlaid"]
-"""How a row's series share a bar: next to each other, end to end, or all from zero."""
+Layout = Literal["stacked", "overlaid"]
+"""How a row's series share a bar: end to end, or all from zero."""
 
 
 @dataclass(frozen=True)
 class Section:
-    """A chart with its table."""
+    """A table, with a chart if it has series."""
 
     name: SectionName
     group: str
     """The key of its table in `tables_of`."""
     columns: tuple[str, ...]
-    series: tuple[str, ...]
+    series: tuple[str, ...] = ()
     """The figures to draw. Overlaid series are listed smallest first."""
     layout: Layout = "stacked"
 
@@ -40,45 +41,42 @@ class Section:
 IN_TIME = "not_overdue"
 """A series without a column: the cases with the utility that are not overdue."""
 _TIMES = ("median_days", "p90_days")
-_SPLIT = ("utility_mean_days", "firm_mean_days")
 _BACKLOG = ("cases", "with_utility", "overdue", "with_firm", "oldest_days")
 _WAITING = (IN_TIME, "with_firm", "overdue")
-_INCIDENTS = ("incidents", "median_minutes_to_taken", "p90_minutes_to_taken")
+_ORDERS = (
+    *("placed", "urgent", "carried_out", "open", "called_off", "wasted_trips"),
+    "median_days_to_work",
+)
+_INCIDENTS = (
+    *("incidents", "median_minutes_to_taken", "p90_minutes_to_taken"),
+    *("median_minutes_to_water_off", "median_minutes_without_water"),
+)
+_HANDLED = ("received", "answered", *_TIMES, SHARE)
+_SPLIT = ("utility_mean_days", "firm_mean_days", "utility_median_days", "utility_p90_days")
 
 CHAPTERS: dict[str, tuple[Section, ...]] = {
-    "cases": (
-        Section(
-            "volumes",
-            "month",
-            ("received", "answered", "unanswered"),
-            ("received", "answered"),
-            "beside",
-        ),
-        Section("times", "month", ("answered", *_TIMES), _TIMES, "overlaid"),
-        Section("deadlines", "month", ("within_deadline", "after_deadline", SHARE), (SHARE,)),
-        Section("types", "type", ("received", "answered", *_TIMES, SHARE), _TIMES, "overlaid"),
-        Section("split", "type", (*_SPLIT, "utility_median_days", "utility_p90_days"), _SPLIT),
+    "saker": (
+        Section("months", "month", _HANDLED, _TIMES, "overlaid"),
+        Section("types", "type", _HANDLED),
     ),
-    "backlog": (
+    "restanse": (
         Section("age", "age", _BACKLOG, _WAITING),
-        Section("zone", "zone", _BACKLOG, _WAITING),
-        Section("person", "person", _BACKLOG, _WAITING),
+        Section("zone", "zone", _BACKLOG),
+        Section("person", "person", _BACKLOG),
     ),
-    "orders": (
-        Section(
-            "orders",
-            "order",
-            (
-                *("placed", "urgent", "carried_out", "open", "called_off", "wasted_trips"),
-                "median_days_to_work",
-            ),
-            ("carried_out", "open", "called_off"),
-        ),
-    ),
-    "incidents": (
-        Section("incidents", "incident_month", _INCIDENTS, ("incidents",)),
-        Section("severity", "severity", _INCIDENTS, ("incidents",)),
+    "mangler": (),
+    "bestillinger": (Section("orders", "order", _ORDERS),),
+    "hendelser": (
+        Section("severity", "severity", _INCIDENTS),
+        Section("incidents", "incident_month", _INCIDENTS),
     ),
 }
-MODULE_OF_CHAPTER = {"orders": "orders", "incidents": "duty_centre"}
-SECTIONS = {each.name: each for chapter in CHAPTERS.values() for each in chapter}
+"""The page's tabs, by their value of `vis`. That of deficiencies has a query of its own."""
+MODULE_OF_CHAPTER = {"bestillinger": "orders", "hendelser": "duty_centre"}
+_ONLY_EXPORTED = (
+    Section("volumes", "month", ("received", "answered", "unanswered")),
+    Section("times", "month", ("answered", *_TIMES)),
+    Section("deadlines", "month", ("within_deadline", "after_deadline", SHARE)),
+    Section("split", "type", _SPLIT),
+)
+SECTIONS = {each.name: each for part in (*CHAPTERS.values(), _ONLY_EXPORTED) for each in part}

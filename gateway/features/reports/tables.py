@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
 
 from pydantic import BaseModel
 
 from gateway.features.reports.report import HandlingTimesReport
 from gateway.platform.texts import texts
-from services.cases.contract.types.reports import BacklogOfAge
+from services.cases.contract.types.enums import Figure
+from services.cases.contract.types.reports import BacklogOfAge, MonthFigures, PeriodFigures
 from services.chassis.i18n import Language
+from services.chassis.norway import add_months
 from services.notify.contract.types.incident_summary import IncidentFigures
 
 SHARE = "within_deadline_share"
@@ -22,9 +24,16 @@ MEASURES = (
     *("cases", "with_utility", "overdue", "with_firm", "oldest_days"),
     *("placed", "urgent", "carried_out", "open", "called_off", "wasted_trips"),
     *("median_days_to_work", "incidents", "median_minutes_to_taken", "p90_minutes_to_taken"),
+    *("median_minutes_to_water_off", "median_minutes_without_water", "mean_days", "in_stage"),
 )
 """The report's figures, by their names in the API."""
-GROUPS = ("month", "type", "age", "zone", "person", "order", "incident_month", "severity")
+FIGURE_OF_MEASURE: dict[str, Figure] = {
+    "received": "received",
+    "answered": "answered",
+    "cases": "backlog",
+}
+"""The measures that link to their cases, with the list's filter."""
+GROUPS = ("month", "type", "age", "zone", "person", "order", "incident_month", "severity", "stage")
 NO_ZONE = ("", "fordeling")
 
 
@@ -35,6 +44,8 @@ class Row:
     label: str
     values: Mapping[str, float | None]
     month: date | None = None
+    scope: Mapping[str, str | date] | None = None
+    """The list filters that select the row's cases; None if a list cannot."""
 
 
 @dataclass(frozen=True)
@@ -46,26 +57,57 @@ class Table:
 
 
 def tables_of(report: HandlingTimesReport, language: Language) -> dict[str, Table]:
-    """Return a table for each of `GROUPS`, except those of incidents if they are unavailable."""
+    """Return a table for each group but stages. Those of incidents are omitted if unavailable."""
     say, backlog = texts().bound(language), report.backlog
-    handled, waiting = (_row(say("report.total"), each) for each in (report.total, backlog.total))
+    period, today = {"since": report.since, "until": report.until}, {"until": backlog.on}
+    handled = _row(say("report.total"), report.total, period)
+    waiting = _row(say("report.total"), backlog.total, today)
+    types = [
+        _row(each.type_title[language], each, {**period, "type": each.type})
+        for each in report.by_type
+    ]
     zones = [
-        _row(say("report.no_zone") if each.id in NO_ZONE else each.name or each.id, each)
+        _row(
+            say("report.no_zone") if each.id in NO_ZONE else each.name or each.id,
+            each,
+            {**today, "zone": each.id} if each.id else None,
+        )
         for each in backlog.by_zone
     ]
     people = [
-        _row(each.name or say("report.erased" if each.id else "report.unassigned"), each)
+        _row(
+            each.name or say("report.erased" if each.id else "report.unassigned"),
+            each,
+            {**today, "assignee": each.id or "none"},
+        )
         for each in backlog.by_person
     ]
     return {
-        "month": Table([_month_row(each.month, each) for each in report.by_month], handled),
-        "type": Table([_row(each.type_title[language], each) for each in report.by_type], handled),
+        "month": Table([_handled_in_month(report, each) for each in report.by_month], handled),
+        "type": Table(types, handled),
         "age": Table([_row(_age(each, language), each) for each in backlog.by_age], waiting),
         "zone": Table(zones, waiting),
         "person": Table(people, waiting),
         "order": Table([_row(each.label[language], each) for each in report.orders]),
         **_incident_tables(report, language),
     }
+
+
+def stages_of(period: PeriodFigures, language: Language) -> Table:
+    """Return the table of a period's stages."""
+    say = texts().bound(language)
+    rows = [
+        Row(say(f"report.figure.{x.stage}"), {"mean_days": x.mean_days, "in_stage": x.cases})
+        for x in period.stages
+    ]
+    total = {"mean_days": period.mean_days, "in_stage": period.answered}
+    return Table(rows, Row(say("report.total"), total))
+
+
+def _handled_in_month(report: HandlingTimesReport, figures: MonthFigures) -> Row:
+    first, last = figures.month, add_months(figures.month, 1) - timedelta(days=1)
+    scope = {"since": max(first, report.since), "until": min(last, report.until)}
+    return replace(_month_row(first, figures), scope=scope)
 
 
 def _incident_tables(report: HandlingTimesReport, language: Language) -> dict[str, Table]:
@@ -82,15 +124,15 @@ def _incident_tables(report: HandlingTimesReport, language: Language) -> dict[st
     return {"incident_month": Table(months, total), "severity": Table(severities, total)}
 
 
-def _row(label: str, figures: BaseModel, month: date | None = None) -> Row:
+def _row(label: str, figures: BaseModel, scope: Mapping[str, str | date] | None = None) -> Row:
     values = {name: value for name, value in figures if name in MEASURES}
     if values.get(SHARE):
         values[SHARE] = round(100 * values[SHARE], 2)
-    return Row(label, values, month)
+    return Row(label, values, scope=scope)
 
 
 def _month_row(month: date, figures: BaseModel) -> Row:
-    return _row(f"{month:%Y-%m}", figures, month)
+    return replace(_row(f"{month:%Y-%m}", figures), month=month)
 
 
 def _age(ages: BacklogOfAge, language: Language) -> str:

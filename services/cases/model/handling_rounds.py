@@ -25,8 +25,16 @@ class HandlingRound(Base):
         Index(
             "ix_handling_round_ended",
             *("utility", "ended_on"),
-            postgresql_include=["type", "started_on", "firm_days", "outcome", "within_deadline"],
+            postgresql_include=[
+                *("type", "started_on", "firm_days", "outcome", "within_deadline"),
+                *("untaken_days", "opinion_days", "approval_days"),
+            ],
             postgresql_where=text("ended_on IS NOT NULL"),
+        ),
+        Index(
+            "ix_handling_round_without_stages",
+            "ended_on",
+            postgresql_where=text("ended_on IS NOT NULL AND untaken_days IS NULL"),
         ),
         Index(
             "ix_handling_round_open",
@@ -52,6 +60,10 @@ class HandlingRound(Base):
     """While the case waits for the firm: the day from which that wait is not in `firm_days`."""
     within_deadline: Mapped[bool | None]
     """Whether the answer met the deadline; None without an answer or a deadline."""
+    untaken_days: Mapped[int | None]
+    """With the next two, a cache that `store/stages.py` fills after the round has ended."""
+    opinion_days: Mapped[int | None]
+    approval_days: Mapped[int | None]
 
 
 class PublishedHandlingTime(Base):

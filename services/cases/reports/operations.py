@@ -14,8 +14,8 @@ from services.cases.contract.types.reports import (
     TypeFigures,
 )
 from services.cases.domain.deadlines import local_day
-from services.cases.reports.rules import Tally, add_up, months
-from services.cases.reports.store import backlog, handling_times, orders, timings
+from services.cases.reports.rules import Tally, add_up, months, year_before
+from services.cases.reports.store import backlog, handling_times, orders, periods, timings
 from services.cases.store import case_types, identity
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
@@ -25,7 +25,7 @@ MAX_PERIOD = timedelta(days=3653)
 
 
 def get_case_report(request: GetCaseReport, work: Work) -> CaseReport:
-    """Return the volumes, handling times and orders of a period, and today's backlog.
+    """Return the stages, volumes, handling times and orders of a period, and today's backlog.
 
     A training utility's report is empty. Raises InvalidRequest for a period that ends before it
     begins or is longer than ten years.
@@ -54,6 +54,10 @@ def get_case_report(request: GetCaseReport, work: Work) -> CaseReport:
         by_type=sorted(types, key=lambda each: (-each.received, each.type)),
         backlog=backlog.count(session, utility, work.now),
         orders=orders.count(session, utility, since, until),
+        periods=[
+            periods.count(session, utility, since, until),
+            periods.count(session, utility, *year_before(since, until)),
+        ],
     )
 
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from calendar import isleap
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from itertools import accumulate
 
 from services.cases.contract.types.reports import BacklogFigures, HandlingFigures
@@ -42,11 +43,11 @@ class Tally:
             p90_days=percentile(self.total_days, 90),
             utility_median_days=percentile(self.utility_days, 50),
             utility_p90_days=percentile(self.utility_days, 90),
-            utility_mean_days=_ratio(utility_sum, answered, 2),
-            firm_mean_days=_ratio(_sum(self.total_days) - utility_sum, answered, 2),
+            utility_mean_days=ratio(utility_sum, answered, 2),
+            firm_mean_days=ratio(_sum(self.total_days) - utility_sum, answered, 2),
             within_deadline=self.within_deadline,
             after_deadline=self.after_deadline,
-            within_deadline_share=_ratio(self.within_deadline, with_deadline, 4),
+            within_deadline_share=ratio(self.within_deadline, with_deadline, 4),
         )
 
 
@@ -65,6 +66,13 @@ def months(since: date, until: date) -> Iterator[date]:
         month = add_months(month, 1)
 
 
+def year_before(since: date, until: date) -> tuple[date, date]:
+    """Return the same period a year earlier. One that ends with February includes a leap day."""
+    if (until.month, until.day) == (2, 28) and not isleap(until.year):
+        return add_months(since, -12), date(until.year - 1, 3, 1) - timedelta(days=1)
+    return add_months(since, -12), add_months(until, -12)
+
+
 def add_up(parts: Iterable[BacklogFigures]) -> BacklogFigures:
     """Combine disjoint parts of the backlog."""
     parts = list(parts)
@@ -81,5 +89,6 @@ def _sum(cases_by_days: Counter[int]) -> int:
     return sum(days * cases for days, cases in cases_by_days.items())
 
 
-def _ratio(part: int, whole: int, decimals: int) -> float | None:
+def ratio(part: int, whole: int, decimals: int) -> float | None:
+    """Return the rounded quotient, or None if `whole` is 0."""
     return round(part / whole, decimals) if whole else None

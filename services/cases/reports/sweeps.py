@@ -8,7 +8,7 @@ from services.cases.contract.types.reports import TypicalHandlingTime
 from services.cases.domain.deadlines import local_day
 from services.cases.reports.rules import percentile
 from services.cases.reports.store import handling_times, repair, utilities
-from services.cases.store import cases, published_times
+from services.cases.store import cases, published_times, stages
 from services.chassis.db.work import Work
 
 ENOUGH_CASES = 10
@@ -34,6 +34,11 @@ def publish_handling_times(work: Work) -> int:
         }
         published_times.replace(session, utility, times)
     return 0
+
+
+def store_stages(work: Work) -> int:
+    """Cache the days in each stage of finished rounds, so that a report need not derive them."""
+    return stages.store_missing(work.session)
 
 
 def repair_handling_rounds(work: Work) -> int:

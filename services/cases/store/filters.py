@@ -22,20 +22,21 @@ from sqlalchemy import (
     literal_column,
     or_,
     select,
+    union_all,
 )
 from sqlalchemy.orm import aliased
 
 from services.cases.contract.operations.reading import ListCases
-from services.cases.contract.types.enums import FirmTask, Status
+from services.cases.contract.types.enums import Figure, FirmTask, Status
 from services.cases.domain.deadlines import local_day
 from services.cases.model import Case, CaseSeen, KnownFirm, UtilityRules
 from services.cases.model.case_indexes import FITTER_KEY, PROPOSER_ID
-from services.cases.store import access, firm_tasks
+from services.cases.store import access, figures, firm_tasks
 from services.cases.store.access import ME, Side, Value
 from services.cases.store.sorting import QUEUE_DEADLINE
 from services.cases.store.words import ungroup_orgnr
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
 from services.chassis.norway import end_of_day
 
 DAYS = {"week": 7, "month": 30}
@@ -75,6 +76,7 @@ class Shape(NamedTuple):
     turn_of: frozenset[str] | None
     """The actor's roles, if only the cases that wait for the actor are wanted."""
     news: bool
+    figure: Figure | None
 
 
 def shape_of(actor: Actor, wanted: ListCases) -> Shape:
@@ -90,6 +92,7 @@ def shape_of(actor: Actor, wanted: ListCases) -> Shape:
         by_orgnr=ungroup_orgnr(wanted.firm).isdigit(),
         turn_of=actor.roles if wanted.my_turn else None,
         news=wanted.news,
+        figure=wanted.figure,
     )
 
 
@@ -97,14 +100,19 @@ def has_filters(wanted: ListCases) -> bool:
     """Return whether the request has any filter other than the search text."""
     exact = (wanted.type, wanted.zone, wanted.status, wanted.waiting_on, wanted.assignee)
     of_firm = (wanted.task, wanted.fitter, wanted.news, wanted.started)
-    return any(
-        (*exact, *of_firm, wanted.firm, wanted.my_turn, wanted.urgent, wanted.due, wanted.shared)
-    )
+    other = (wanted.firm, wanted.my_turn, wanted.urgent, wanted.due, wanted.shared, wanted.figure)
+    return any((*exact, *of_firm, *other))
 
 
 def values(work: Work, wanted: ListCases) -> dict[str, Any]:
-    """Return the bind parameters of `conditions`. Raises InvalidRequest for an invalid date."""
+    """Return the bind parameters of `conditions`.
+
+    Raises InvalidRequest for an invalid date, and RoleMissing if a figure is requested by a caller
+    without access to the statistics: its stages show which cases had an internal opinion.
+    """
     actor = work.actor
+    if wanted.figure and not access.reads_internal_text(actor):
+        raise RoleMissing
     return {
         **access.parameters(actor),
         "type": wanted.type,
@@ -112,6 +120,8 @@ def values(work: Work, wanted: ListCases) -> dict[str, Any]:
         "fitter": wanted.fitter,
         "due_before": due_before(wanted.due, work.now) if wanted.due else None,
         "assignee": actor.user_id if wanted.assignee == "me" else wanted.assignee,
+        "since": wanted.since or date.min,
+        "until": wanted.until or local_day(work.now),
         "recent": work.now - RECENT,
         **(_firm_values(work, wanted.firm) if wanted.firm else {}),
     }
@@ -137,6 +147,8 @@ def conditions(shape: Shape) -> tuple[ColumnElement[bool], ...]:
         filters.append(_of_firm(by_orgnr=shape.by_orgnr))
     if shape.turn_of is not None:
         filters.append(or_(false(), *turns(shape.turn_of)))
+    if shape.figure:
+        filters.append(Case.id.in_(union_all(*figures.PARTS[shape.figure])))
     return (*filters, *_job_conditions(shape))
 
 

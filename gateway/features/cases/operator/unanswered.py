@@ -1,26 +1,19 @@
-"""Operator portal pages for unanswered deficiency letters and statistics."""
+"""Operator portal pages for unanswered deficiency letters."""
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import Collection
 from typing import Annotated, Any
 
-from fastapi import Query, Request, Response
+from fastapi import Request, Response
 
-from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page
-from gateway.ui.period import Period
 from gateway.ui.routes import operator_pages
-from services.cases.contract.operations.catalogue import GetCaseType
 from services.cases.contract.operations.deficiencies import (
     CloseUnansweredCases,
-    GetDeficiencyStatistics,
     ListUnanswered,
 )
-from services.cases.contract.types.enums import Texts
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -62,25 +55,3 @@ async def close_unanswered(request: Request, caller: Staff) -> Response:
     )
     status = None if report.dry_run else 201
     return await _unanswered_page(request, caller, report=report, status=status)
-
-
-@router.get("/statistikk")
-async def show_statistics(
-    request: Request, caller: Staff, period: Annotated[Period, Query()]
-) -> Response:
-    """Show statistics on the items and reasons in deficiency letters."""
-    counted, problem = await period.count(caller, GetDeficiencyStatistics)
-    steps = await _step_titles(caller, {row.type for row in counted.items})
-    template = "operator/statistics.html"
-    return await page(request, caller, template, problem=problem, counted=counted, steps=steps)
-
-
-async def _step_titles(caller: Caller, codes: Collection[str]) -> dict[tuple[str, str], Texts]:
-    """Return the latest step titles by case type and step key, omitting unavailable types."""
-    found = await asyncio.gather(
-        *(
-            or_none(caller.call(GetCaseType(utility=caller.utility, code=code, not_offered=True)))
-            for code in codes
-        )
-    )
-    return {(each.code, step.key): step.title for each in found if each for step in each.steps}

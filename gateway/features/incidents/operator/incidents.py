@@ -1,21 +1,19 @@
-"""The duty centre's incident list, statistics and shift notes."""
+"""The duty centre's incident list and shift notes."""
 
 from __future__ import annotations
 
 from typing import Annotated, Any
 
-from fastapi import Query, Request, Response
+from fastapi import Request, Response
 
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import fragment, local_path, page, redirect
-from gateway.ui.period import Period
 from gateway.ui.routes import operator_pages
 from gateway.ui.water_left_off import places_left_off
 from services.notify.contract.operations.closing import ResolveSource
 from services.notify.contract.operations.incidents import ListIncidents
-from services.notify.contract.operations.logbook import CountIncidents
 from services.notify.contract.operations.public_notices import ListOutages, ListPublicNotices
 from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
 from services.notify.contract.operations.water_left_off import RecordWaterOn
@@ -55,15 +53,6 @@ async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
     drafts = await or_none(caller.call(request))
     found = drafts.items if drafts else []
     return [each for each in found if each.desk and each.desk.two_persons]
-
-
-@router.get("/vaktstatistikk")
-async def show_counts(
-    request: Request, caller: Staff, period: Annotated[Period, Query()]
-) -> Response:
-    counted, problem = await period.count(caller, CountIncidents)
-    template = "operator/incident_counts.html"
-    return await page(request, caller, template, problem=problem, counted=counted)
 
 
 @router.post("/vaktnotat")

@@ -195,3 +195,8 @@ IntakeChannel = Literal["one_page", StaffChannel]
 
 Reissued = Literal["receipt", "deficiency", "advance_notice"]
 """The letters that can be written again, with today's facts and a new deadline."""
+
+HandlingStage = Literal["untaken", "handling", "firm", "opinion", "approval"]
+"""What a case waits for on a day between its receipt and its answer."""
+Figure = Literal["received", "answered", "after_deadline", "backlog", HandlingStage]
+"""A figure of the statistics whose cases can be listed."""

@@ -8,8 +8,9 @@ from pydantic import ConfigDict, Field, model_validator
 
 from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.catalogue import CaseTypeSummary
-from services.cases.contract.types.enums import FirmTask, Status, WaitingOn
+from services.cases.contract.types.enums import Figure, FirmTask, Status, WaitingOn
 from services.chassis.messages import Message, OneLine
+from services.chassis.norway import Day
 
 Sort = Literal[
     "-updated", "updated", "due", "-due", "-submitted", "submitted", "type", "-type",
@@ -52,6 +53,12 @@ class CaseFilters(Message):
     """Whether to list only cases that the other side changed in the last 30 days, and that the
     caller has not viewed since.
     """
+    figure: Figure | None = None
+    """Filter on the cases that a figure of the statistics counts (staff, but not their keys)."""
+    since: Day | None = None
+    """The first day of the period of `figure`; by default unlimited."""
+    until: Day | None = None
+    """The last day of the period of `figure`; by default today."""
     sort: Sort = "-updated"
     ball: WaitingOn | None = Field(
         default=None,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from services.cases.contract.types.enums import OrderKind, Texts
+from services.cases.contract.types.enums import HandlingStage, OrderKind, Texts
 from services.chassis.messages import Message
 
 
@@ -101,6 +101,32 @@ class OrderFigures(Message):
     """Median days from the order to the booked day, over the orders carried out."""
 
 
+class StageFigures(Message):
+    """The time that a period's answered cases spent in one stage."""
+
+    stage: HandlingStage
+    cases: int
+    """The answered cases that spent at least one day in the stage."""
+    mean_days: float | None
+    """The mean over all answered cases, so that the stages add up to the mean handling time."""
+
+
+class PeriodFigures(Message):
+    """The key figures and stages of an inclusive period."""
+
+    since: date
+    until: date
+    received: int
+    answered: int
+    after_deadline: int
+    backlog: int
+    """Cases that were received and not answered at the end of the period."""
+    mean_days: float | None
+    median_days: int | None
+    p90_days: int | None
+    stages: list[StageFigures]
+
+
 class CaseReport(Message):
     """Volumes, handling times, backlog and orders for an inclusive period."""
 
@@ -113,6 +139,8 @@ class CaseReport(Message):
     by_type: list[TypeFigures]
     backlog: Backlog
     orders: list[OrderFigures]
+    periods: list[PeriodFigures] = []
+    """The period, and the same days a year earlier. Empty for a training utility."""
 
 
 class TypicalHandlingTime(Message):

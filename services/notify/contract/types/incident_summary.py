@@ -13,6 +13,10 @@ class IncidentFigures(Message):
     incidents: int
     median_minutes_to_taken: int | None
     p90_minutes_to_taken: int | None
+    median_minutes_to_water_off: int | None = None
+    """From the report until the water was shut off, over the incidents in which it was."""
+    median_minutes_without_water: int | None = None
+    """From the first shut-off until the water was last turned on, over the incidents with both."""
 
 
 class IncidentsOfMonth(IncidentFigures):

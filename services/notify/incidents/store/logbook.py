@@ -12,21 +12,24 @@ from services.notify.contract.types.logbook import IncidentCount
 from services.notify.incidents.model.incidents import Incident
 
 PAGE_SIZE = 50
-_COUNTS = """
-SELECT date_trunc('month', reported_at AT TIME ZONE 'Europe/Oslo')::date AS month, severity,
-    count(*) AS count,
-    percentile_disc(0.5) WITHIN GROUP (ORDER BY acknowledged_at - reported_at) AS taken,
-    percentile_disc(0.5) WITHIN GROUP (ORDER BY water.off - reported_at) AS water_off,
-    percentile_disc(0.5) WITHIN GROUP (ORDER BY water.on_again - reported_at) AS water_on
-FROM incident
+COUNTED = """incident
 CROSS JOIN LATERAL (
     SELECT min(at) FILTER (WHERE kind = 'shut_off') AS off,
         max(at) FILTER (WHERE kind = 'turn_on') AS on_again
     FROM incident_entry WHERE incident_entry.reference = incident.reference) AS water
 WHERE utility = :utility AND reported_at >= :since AND reported_at < :until
     AND part_of IS NULL AND reference NOT LIKE 'T-%' AND cause IS DISTINCT FROM 'false_report'
-GROUP BY month, severity ORDER BY month DESC, severity
 """
+"""The incidents that statistics count, with the times at which the water was off and on."""
+_COUNTS = f"""
+SELECT date_trunc('month', reported_at AT TIME ZONE 'Europe/Oslo')::date AS month, severity,
+    count(*) AS count,
+    percentile_disc(0.5) WITHIN GROUP (ORDER BY acknowledged_at - reported_at) AS taken,
+    percentile_disc(0.5) WITHIN GROUP (ORDER BY water.off - reported_at) AS water_off,
+    percentile_disc(0.5) WITHIN GROUP (ORDER BY water.on_again - reported_at) AS water_on
+FROM {COUNTED}
+GROUP BY month, severity ORDER BY month DESC, severity
+"""  # noqa: S608 - joins constants
 
 
 def counts(session: Session, utility: str, since: datetime, until: datetime) -> list[IncidentCount]:

@@ -8,21 +8,25 @@ from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from services.notify.contract.types.incident_summary import IncidentSummary
+from services.notify.incidents.store.logbook import COUNTED
 
-_FIGURES = text("""
+_FIGURES = text(f"""
 SELECT month, severity, count(*) AS incidents,
     percentile_disc(0.5) WITHIN GROUP (ORDER BY minutes) AS median_minutes_to_taken,
-    percentile_disc(0.9) WITHIN GROUP (ORDER BY minutes) AS p90_minutes_to_taken
+    percentile_disc(0.9) WITHIN GROUP (ORDER BY minutes) AS p90_minutes_to_taken,
+    percentile_disc(0.5) WITHIN GROUP (ORDER BY to_water_off) AS median_minutes_to_water_off,
+    percentile_disc(0.5) WITHIN GROUP (ORDER BY without_water) FILTER (WHERE without_water >= 0)
+        AS median_minutes_without_water
 FROM (
     SELECT CAST(date_trunc('month', reported_at AT TIME ZONE 'Europe/Oslo') AS date) AS month,
         severity,
-        CAST(extract(epoch FROM acknowledged_at - reported_at) / 60 AS integer) AS minutes
-    FROM incident
-    WHERE utility = :utility AND reported_at >= :since AND reported_at < :until
-        AND part_of IS NULL AND reference NOT LIKE 'T-%' AND cause IS DISTINCT FROM 'false_report'
+        CAST(extract(epoch FROM acknowledged_at - reported_at) / 60 AS integer) AS minutes,
+        CAST(extract(epoch FROM water.off - reported_at) / 60 AS integer) AS to_water_off,
+        CAST(extract(epoch FROM water.on_again - water.off) / 60 AS integer) AS without_water
+    FROM {COUNTED}
 ) AS counted
 GROUP BY GROUPING SETS ((month), (severity), ()) ORDER BY month, severity
-""")
+""")  # noqa: S608 - joins constants
 
 
 def count(session: Session, utility: str, since: datetime, until: datetime) -> IncidentSummary:

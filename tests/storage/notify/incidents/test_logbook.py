@@ -12,6 +12,7 @@ from services.cases.contract.types.parties import FirmRef
 from services.chassis import clock
 from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
 from services.notify.contract.operations.handling import DescribeIncident, RecordStep
+from services.notify.contract.operations.incident_summary import SummariseIncidents
 from services.notify.contract.operations.incidents import GetIncident
 from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.logbook import CountIncidents, ReadLogbook
@@ -115,6 +116,9 @@ def test_response_times_are_counted_by_month_and_severity(watch: Driver) -> None
     spent = (counted.minutes_to_taken, counted.minutes_to_water_off, counted.minutes_to_water_on)
     assert (counted.severity, counted.count, spent) == (1, 1, (4, 30, 90))
     assert counted.month.day == 1
+    summary = SummariseIncidents(since=counted.month, until=clock.today())
+    total = watch.request(summary, staff("approver")).total
+    assert (total.median_minutes_to_water_off, total.median_minutes_without_water) == (30, 60)
     neighbour = staff("duty_officer", utility=OTHER_UTILITY)
     assert watch.request(CountIncidents(), neighbour).items == []
     assert watch.refused(CountIncidents(), staff("caseworker")) == "RoleMissing"

@@ -25,7 +25,7 @@ def test_incidents_are_summarised_for_any_staff_of_the_utility(watch: Driver) ->
     watch.request(ResolveIncident(reference="A-222222", cause="false_report", note="Tull"), DUTY)
     requested = SummariseIncidents(since=since, until=clock.today())
     found = watch.request(requested, staff("approver"))
-    assert list(found.total.model_dump().values()) == [3, 4, 30]
+    assert list(found.total.model_dump().values()) == [3, 4, 30, None, None]
     assert [(row.severity, row.incidents) for row in found.by_severity] == [(1, 2), (3, 1)]
     assert sum(row.incidents for row in found.by_month) == 3
     assert watch.request(requested, staff("approver", utility=OTHER_UTILITY)).total.incidents == 0

@@ -194,14 +194,6 @@ board:
   stale: Last updated at @. Offline.
 logbook:
   title: Duty centre statistics
-  lead: "Median times from the report: half of the incidents took this long or less. False reports are not included."
-  month: Month
-  count: Incidents
-  taken: Time to acknowledge
-  water_off: Time to water off
-  water_on: Time to water back on
-  minutes: '{count} min'
-  none: No incidents in this period.
   file: Download the log (CSV)
   column:
     reference: Incident

@@ -194,14 +194,6 @@ board:
   stale: Sist oppdatert kl. @. Uten forbindelse.
 logbook:
   title: Vaktstatistikk
-  lead: Halvparten av hendelsene tok ikke lengre tid enn dette, regnet fra de ble meldt. Falske meldinger er ikke med.
-  month: Måned
-  count: Hendelser
-  taken: Til noen tok den
-  water_off: Til vannet var stengt
-  water_on: Til vannet var på
-  minutes: '{count} min'
-  none: Ingen hendelser i perioden.
   file: Last ned loggen (CSV)
   column:
     reference: Hendelse

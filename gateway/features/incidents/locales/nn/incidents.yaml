@@ -194,14 +194,6 @@ board:
   stale: Sist oppdatert kl. @. Utan samband.
 logbook:
   title: Vaktstatistikk
-  lead: Halvparten av hendingane tok ikkje lengre tid enn dette, rekna frå dei vart melde. Falske meldingar er ikkje med.
-  month: Månad
-  count: Hendingar
-  taken: Til nokon tok ho
-  water_off: Til vatnet var stengt
-  water_on: Til vatnet var på
-  minutes: '{count} min'
-  none: Ingen hendingar i perioden.
   file: Last ned loggen (CSV)
   column:
     reference: Hending

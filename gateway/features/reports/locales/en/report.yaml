@@ -1,11 +1,28 @@
 report:
-  title: Case handling report
-  menu: Reports
+  title: Statistics
+  menu: Statistics
   lead: '{utility}, from {since} to {until} inclusive. Created {today}.'
-  summary: Half of the cases were answered within {median}, and nine in ten within {p90}. On average, a case spent {utility} days with the utility and {firm} days with the firm.
-  days:
-    one: one day
-    other: '{count} days'
+  stages: Where does the time go?
+  stages_lead: Mean days per answered case. Select a figure to see its cases.
+  key_figures: Key figures
+  key_figure: Cases
+  this_period: This period
+  year_before: The year before
+  mean_days: '{days} days'
+  in_cases:
+    one: (one case)
+    other: ({count} cases)
+  figure:
+    untaken: Waiting to be taken
+    handling: Being handled
+    firm: Waiting for the firm
+    opinion: Waiting for an opinion
+    approval: Waiting for approval
+    received: Received
+    answered: Answered
+    after_deadline: Answered after the deadline
+    backlog: Backlog at the end of the period
+  all_chapters: All
   twelve_months: Last twelve months
   this_year: This year
   last_year: Last year
@@ -24,16 +41,14 @@ report:
   older: Over {days} days
   incidents_unavailable: The incident figures are unavailable. The rest of the report is complete. Try again shortly.
   chapter:
-    cases: Cases and handling time
-    backlog: Backlog on {today}
-    orders: Orders
-    incidents: Incidents
+    saker: Cases
+    restanse: Backlog today
+    mangler: Deficiencies
+    bestillinger: Orders
+    hendelser: Incidents
   section:
-    volumes: Cases in and out
-    times: Handling time by month
-    deadlines: Answers within the deadline
+    months: Handling time by month
     types: Handling time by case type
-    split: Time with the utility and with the firm
     age: Backlog by age
     zone: Backlog by zone
     person: Backlog by caseworker
@@ -49,7 +64,9 @@ report:
     order: Orders
     incident_month: Incidents by month
     severity: Incidents by severity
+    stage: Time by stage
   heading:
+    stage: Stage
     month: Month
     type: Case type
     age: Age
@@ -87,15 +104,19 @@ report:
     incidents: Incidents
     median_minutes_to_taken: Taken by duty officer, median (min)
     p90_minutes_to_taken: Taken by duty officer, 90th percentile (min)
+    median_minutes_to_water_off: Until the water was off, median (min)
+    median_minutes_without_water: Without water, median (min)
+    mean_days: Time in the stage, mean (days)
+    in_stage: Cases in the stage
   definitions: How the figures are calculated
   defined:
-    volumes: A case is answered when it gets a decision or a statement, or is acknowledged. A case that is handled again is counted again. Cases that ended in an earlier system are not included.
+    volumes: A case is answered when it gets a decision or a statement, or is acknowledged. A case that is handled again is counted again, but listed once. Cases that ended in an earlier system are not included.
     time: Handling time is the calendar days from receipt to the answer. An answer on the same day is 0 days. The case counts in the month of its answer.
     percentiles: Half of the cases were answered within the median, and nine in ten within the 90th percentile.
-    split: Time with the firm runs from a deficiency letter until all its items are answered or waived. The rest is time with the utility.
+    stages: Each day counts in one stage. A case waits for the firm from a deficiency letter until all its items are answered or waived, and for approval while a proposal is with the approver. Otherwise it waits for an opinion as long as a request is unanswered. The number in brackets is the cases that spent at least one day in the stage.
     deadline: The deadline is the one in force at the answer, with pauses and extensions.
-    backlog: The backlog is the cases that await an answer on the day of the report, whatever the period. Overdue cases are among those with the utility.
+    backlog: The backlog is the cases that are received and not answered. Overdue cases are among those with the utility.
     orders: Orders count on the day they were placed. The wait runs until the booked day of work that was carried out.
-    incidents: Incidents exclude tests, false reports and further reports of the same event.
+    incidents: Incidents exclude tests, false reports and further reports of the same event. Time without water runs from the shut-off until the water was last turned on.
   download_table: Download the table
   contents: "Contents"

@@ -1,11 +1,28 @@
 report:
-  title: Rapport om saksbehandlingen
-  menu: Rapporter
+  title: Statistikk
+  menu: Statistikk
   lead: '{utility}, fra {since} til og med {until}. Laget {today}.'
-  summary: Halvparten av sakene fikk svar innen {median}, og ni av ti innen {p90}. I snitt lå en sak {utility} dager hos vannverket og {firm} dager hos foretaket.
-  days:
-    one: én dag
-    other: '{count} dager'
+  stages: Hvor går tiden?
+  stages_lead: Dager i snitt per besvart sak. Trykk på et tall for å se sakene.
+  key_figures: Nøkkeltall
+  key_figure: Saker
+  this_period: Perioden
+  year_before: Året før
+  mean_days: '{days} dager'
+  in_cases:
+    one: (én sak)
+    other: ({count} saker)
+  figure:
+    untaken: Venter på å bli tatt
+    handling: Under behandling
+    firm: Venter på foretaket
+    opinion: Venter på uttalelse
+    approval: Venter på godkjenning
+    received: Mottatt
+    answered: Besvart
+    after_deadline: Besvart etter fristen
+    backlog: Restanse ved periodens slutt
+  all_chapters: Alt
   twelve_months: Siste tolv måneder
   this_year: Hittil i år
   last_year: I fjor
@@ -24,16 +41,14 @@ report:
   older: Over {days} dager
   incidents_unavailable: Tallene for hendelser er ikke tilgjengelige nå. Resten av rapporten er fullstendig. Prøv igjen om litt.
   chapter:
-    cases: Saker og behandlingstid
-    backlog: Restanse per {today}
-    orders: Bestillinger
-    incidents: Hendelser
+    saker: Saker
+    restanse: Restanse i dag
+    mangler: Mangler
+    bestillinger: Bestillinger
+    hendelser: Hendelser
   section:
-    volumes: Saker inn og ut
-    times: Behandlingstid per måned
-    deadlines: Svar innen fristen
+    months: Behandlingstid per måned
     types: Behandlingstid per sakstype
-    split: Tid hos vannverket og hos foretaket
     age: Restanse etter alder
     zone: Restanse per sone
     person: Restanse per saksbehandler
@@ -49,7 +64,9 @@ report:
     order: Bestillinger
     incident_month: Hendelser per måned
     severity: Hendelser etter alvor
+    stage: Tid per fase
   heading:
+    stage: Fase
     month: Måned
     type: Sakstype
     age: Alder
@@ -87,15 +104,19 @@ report:
     incidents: Hendelser
     median_minutes_to_taken: Tatt av vakten, median (min)
     p90_minutes_to_taken: Tatt av vakten, 9 av 10 (min)
+    median_minutes_to_water_off: Til vannet var stengt, median (min)
+    median_minutes_without_water: Uten vann, median (min)
+    mean_days: Tid i fasen, snitt (dager)
+    in_stage: Saker innom fasen
   definitions: Slik er tallene regnet ut
   defined:
-    volumes: En sak er besvart når den har fått vedtak eller uttalelse, eller er tatt til etterretning. En sak som behandles på nytt, telles på nytt. Saker som ble ferdige i et tidligere system, er ikke med.
+    volumes: En sak er besvart når den har fått vedtak eller uttalelse, eller er tatt til etterretning. En sak som behandles på nytt, telles på nytt, men står bare én gang i listen. Saker som ble ferdige i et tidligere system, er ikke med.
     time: Behandlingstid er kalenderdager fra saken er mottatt til den er besvart. Svar samme dag er 0 dager. Saken telles i måneden den ble besvart.
     percentiles: Medianen er tiden som halvparten av sakene fikk svar innen. «9 av 10» er 90-persentilen.
-    split: Tid hos foretaket går fra et mangelbrev er sendt til alle punktene er besvart eller frafalt. Resten er tid hos vannverket.
+    stages: Hver dag telles i én fase. Saken venter på foretaket fra et mangelbrev er sendt til alle punktene er besvart eller frafalt, og på godkjenning mens et forslag ligger hos godkjenneren. Ellers venter den på uttalelse så lenge en forespørsel er ubesvart. Antallet i parentes er sakene som lå minst én dag i fasen.
     deadline: Fristen er den som gjaldt da saken ble besvart, med pauser og forlengelser.
-    backlog: Restansen er sakene som venter på svar den dagen rapporten er laget, uansett periode. Saker over fristen er en del av dem som ligger hos vannverket.
+    backlog: Restansen er sakene som er mottatt og ikke besvart. Saker over fristen er en del av dem som ligger hos vannverket.
     orders: Bestillinger telles den dagen de ble lagt inn. Ventetiden går fram til avtalt dag for utført arbeid.
-    incidents: Hendelser telles uten prøver, falske meldinger og flere meldinger om det samme.
+    incidents: Hendelser telles uten prøver, falske meldinger og flere meldinger om det samme. Tid uten vann går fra vannet ble stengt til det sist ble satt på.
   download_table: Last ned tabellen
   contents: "Innhold"

@@ -1,11 +1,28 @@
 report:
-  title: Rapport om saksbehandlinga
-  menu: Rapportar
+  title: Statistikk
+  menu: Statistikk
   lead: '{utility}, frå {since} til og med {until}. Laga {today}.'
-  summary: Halvparten av sakene fekk svar innan {median}, og ni av ti innan {p90}. I snitt låg ei sak {utility} dagar hos vassverket og {firm} dagar hos føretaket.
-  days:
-    one: éin dag
-    other: '{count} dagar'
+  stages: Kvar går tida?
+  stages_lead: Dagar i snitt per sak som har fått svar. Trykk på eit tal for å sjå sakene.
+  key_figures: Nøkkeltal
+  key_figure: Saker
+  this_period: Perioden
+  year_before: Året før
+  mean_days: '{days} dagar'
+  in_cases:
+    one: (éi sak)
+    other: ({count} saker)
+  figure:
+    untaken: Ventar på å bli teken
+    handling: Under behandling
+    firm: Ventar på føretaket
+    opinion: Ventar på fråsegn
+    approval: Ventar på godkjenning
+    received: Mottekne
+    answered: Svarte på
+    after_deadline: Svarte på etter fristen
+    backlog: Restanse ved slutten av perioden
+  all_chapters: Alt
   twelve_months: Siste tolv månader
   this_year: Hittil i år
   last_year: I fjor
@@ -24,16 +41,14 @@ report:
   older: Over {days} dagar
   incidents_unavailable: Tala for hendingar er ikkje tilgjengelege no. Resten av rapporten er fullstendig. Prøv igjen om litt.
   chapter:
-    cases: Saker og behandlingstid
-    backlog: Restanse per {today}
-    orders: Bestillingar
-    incidents: Hendingar
+    saker: Saker
+    restanse: Restanse i dag
+    mangler: Manglar
+    bestillinger: Bestillingar
+    hendelser: Hendingar
   section:
-    volumes: Saker inn og ut
-    times: Behandlingstid per månad
-    deadlines: Svar innan fristen
+    months: Behandlingstid per månad
     types: Behandlingstid per sakstype
-    split: Tid hos vassverket og hos føretaket
     age: Restanse etter alder
     zone: Restanse per sone
     person: Restanse per saksbehandlar
@@ -49,7 +64,9 @@ report:
     order: Bestillingar
     incident_month: Hendingar per månad
     severity: Hendingar etter alvor
+    stage: Tid per fase
   heading:
+    stage: Fase
     month: Månad
     type: Sakstype
     age: Alder
@@ -87,15 +104,19 @@ report:
     incidents: Hendingar
     median_minutes_to_taken: Tekne av vakta, median (min)
     p90_minutes_to_taken: Tekne av vakta, 9 av 10 (min)
+    median_minutes_to_water_off: Til vatnet var stengt, median (min)
+    median_minutes_without_water: Utan vatn, median (min)
+    mean_days: Tid i fasen, snitt (dagar)
+    in_stage: Saker innom fasen
   definitions: Slik er tala rekna ut
   defined:
-    volumes: Ei sak er svart på når ho har fått vedtak eller fråsegn, eller er teken til etterretning. Ei sak som blir behandla på nytt, blir talt på nytt. Saker som vart ferdige i eit tidlegare system, er ikkje med.
+    volumes: Ei sak er svart på når ho har fått vedtak eller fråsegn, eller er teken til etterretning. Ei sak som blir behandla på nytt, blir talt på nytt, men står berre éin gong i lista. Saker som vart ferdige i eit tidlegare system, er ikkje med.
     time: Behandlingstid er kalenderdagar frå saka er motteken til ho er svart på. Svar same dag er 0 dagar. Saka blir talt i månaden ho fekk svar.
     percentiles: Medianen er tida som halvparten av sakene fekk svar innan. «9 av 10» er 90-persentilen.
-    split: Tid hos føretaket går frå eit mangelbrev er sendt til alle punkta er svarte på eller fråfalne. Resten er tid hos vassverket.
+    stages: Kvar dag blir talt i éin fase. Saka ventar på føretaket frå eit mangelbrev er sendt til alle punkta er svarte på eller fråfalne, og på godkjenning medan eit forslag ligg hos godkjennaren. Elles ventar ho på fråsegn så lenge ein førespurnad står utan svar. Talet i parentes er sakene som låg minst éin dag i fasen.
     deadline: Fristen er den som galdt då saka fekk svar, med pausar og forlengingar.
-    backlog: Restansen er sakene som ventar på svar den dagen rapporten er laga, uansett periode. Saker over fristen er ein del av dei som ligg hos vassverket.
+    backlog: Restansen er sakene som er mottekne og ikkje har fått svar. Saker over fristen er ein del av dei som ligg hos vassverket.
     orders: Bestillingar blir talde den dagen dei vart lagde inn. Ventetida går fram til avtalt dag for utført arbeid.
-    incidents: Hendingar blir talde utan prøver, falske meldingar og fleire meldingar om det same.
+    incidents: Hendingar blir talde utan prøver, falske meldingar og fleire meldingar om det same. Tid utan vatn går frå vatnet vart stengt til det sist vart sett på.
   download_table: Last ned tabellen
   contents: "Innhald"

@@ -13,7 +13,6 @@ from services.chassis.messages import Overtaken
 from services.notify.contract.operations.escalation import ListEscalationPlans
 from services.notify.contract.operations.handling import WriteIncidentLog
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
-from services.notify.contract.operations.logbook import CountIncidents
 from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.roster import ListRosters, SetRotation
 from services.notify.contract.operations.shift_notes import ListShiftNotes
@@ -24,7 +23,6 @@ from services.notify.contract.types.escalation import (
     EscalationStep,
 )
 from services.notify.contract.types.incidents import Incidents, IncidentView
-from services.notify.contract.types.logbook import IncidentCounts
 from services.notify.contract.types.on_call import PersonOnCall, Watch
 from services.notify.contract.types.roster import Rosters, RosterView, RotationView, SwapView
 from services.notify.contract.types.shift_notes import ShiftNotes
@@ -180,16 +178,6 @@ async def test_phone_report_is_recorded_on_the_calls_incident(
         ["electricity", "ice"],
         "+4790000077",
     )
-
-
-async def test_statistics_reject_an_invalid_year(staff_client: AsyncClient, bus: Bus) -> None:
-    today = clock.today()
-    bus.open_session("vigdis", VIGDIS, "operator")
-    bus.answer(CountIncidents, IncidentCounts(since=today, until=today, items=[]))
-    address = "/vaktstatistikk?until=9999-12-31"
-    page = await staff_client.get(address, headers=by_cookie("vigdis"))
-    assert page.status_code == 422
-    assert [requested.request.until for requested in bus.of(CountIncidents)] == [None]
 
 
 async def test_both_officers_see_who_takes_which_shift_in_a_swap(

@@ -7,6 +7,7 @@ import io
 import re
 from collections import Counter
 from datetime import date
+from html import unescape
 
 import pytest
 from httpx import AsyncClient
@@ -21,8 +22,10 @@ from gateway.platform.rpc import ServiceUnavailable
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
+from services.cases.contract.operations.deficiencies import GetDeficiencyStatistics
 from services.cases.contract.operations.reports import GetCaseReport
 from services.cases.contract.types.catalogue import Catalogue
+from services.cases.contract.types.deficiencies import DeficiencyStatistics
 from services.cases.contract.types.reports import CaseReport, TypicalHandlingTime
 from services.cases.reports.rules import Tally
 from services.chassis import clock
@@ -48,12 +51,32 @@ FIGURES = dict(
 )
 WAITING = {"cases": 5, "with_utility": 4, "with_firm": 1, "overdue": 3, "oldest_days": 95}
 ORDERS = {"placed": 3, "urgent": 0, "carried_out": 1, "called_off": 1, "open": 1, "wasted_trips": 0}
+
+
+def period(since: date, until: date, backlog: int, approval_days: float) -> dict[str, object]:
+    stages = [
+        {"stage": stage, "cases": 0, "mean_days": 0.0}
+        for stage in ("untaken", "handling", "firm", "opinion")
+    ]
+    stages.append(
+        {"stage": "approval", "cases": 2 * bool(approval_days), "mean_days": approval_days}
+    )
+    counts = {"received": 4, "answered": 3, "after_deadline": 1, "backlog": backlog}
+    days = {"mean_days": approval_days, "median_days": 10, "p90_days": 30}
+    return {"since": since, "until": until, "stages": stages, **counts, **days}
+
+
+PERIODS = [
+    period(date(2025, 12, 1), date(2026, 1, 31), backlog=41, approval_days=6.5),
+    period(date(2024, 12, 1), date(2025, 1, 31), backlog=17, approval_days=2.5),
+]
 REPORT = CaseReport.model_validate(
     {
         "since": date(2025, 12, 1),
         "until": date(2026, 1, 31),
         "training": False,
         "total": FIGURES,
+        "periods": PERIODS,
         "by_month": [
             {"month": date(2025, 12, 1), **dict(Tally().figures())},
             {"month": date(2026, 1, 1), **FIGURES},
@@ -70,6 +93,7 @@ REPORT = CaseReport.model_validate(
     }
 )
 TAKEN = {"incidents": 7, "median_minutes_to_taken": 2, "p90_minutes_to_taken": 9}
+TAKEN["median_minutes_without_water"] = 187
 INCIDENTS = IncidentSummary.model_validate(
     {
         "total": TAKEN,
@@ -84,6 +108,9 @@ def _services(bus: Bus) -> None:
     bus.open_session("sigrid", SIGRID, "operator")
     bus.answer(GetCaseReport, REPORT)
     bus.answer(SummariseIncidents, INCIDENTS)
+    none = {"training": False, "cases_received": 4, "cases_asked": 0, "items": []}
+    counted = DeficiencyStatistics(since=REPORT.since, until=REPORT.until, **none)
+    bus.answer(GetDeficiencyStatistics, counted)
 
 
 async def test_api_adds_the_incidents_of_the_same_period(
@@ -96,20 +123,65 @@ async def test_api_adds_the_incidents_of_the_same_period(
 
 
 @pytest.mark.parametrize("language", ["nb", "nn", "en"])
-async def test_every_chart_is_followed_by_its_table(
+async def test_all_chapters_are_shown_in_each_language(
     staff_client: AsyncClient, bus: Bus, language: str
 ) -> None:
     bus.open_session("sigrid", SIGRID.model_copy(update={"language": language}), "operator")
-    page = await staff_client.get("/rapporter", headers=STAFF)
+    page = await staff_client.get("/rapporter?vis=alt", headers=STAFF)
     assert f'<html lang="{language}"' in page.text
-    assert re.findall(
-        r'<(svg(?= role="img" aria-label="[^"]+" width="100%")|table)', page.text
-    ) == [
-        "svg",
-        "table",
-    ] * len(SECTIONS)
+    assert re.findall(r'<h3 id="(\w+)"', page.text) == list(SECTIONS)
+    assert "report.figure." not in page.text
     assert "&lt;b&gt;Nord" in page.text
     assert MARKUP not in page.text
+
+
+@pytest.mark.parametrize(
+    ("filters", "text"),
+    [
+        ("figure=approval&since=2025-12-01&until=2026-01-31", "6,5 dager (2 saker)"),
+        ("figure=approval&since=2024-12-01&until=2025-01-31", "2,5 dager (2 saker)"),
+        ("figure=backlog&since=2025-12-01&until=2026-01-31", "41"),
+        ("figure=backlog&since=2024-12-01&until=2025-01-31", "17"),
+        ("figure=received&since=2026-01-01&until=2026-01-31", "4"),
+        ("figure=answered&since=2025-12-01&until=2026-01-31&type=RORM", "3"),
+        ("figure=backlog&until=2026-02-03&zone=nord", "5"),
+        ("figure=backlog&until=2026-02-03&assignee=none", "5"),
+    ],
+)
+async def test_figure_links_to_its_cases(
+    staff_client: AsyncClient, filters: str, text: str
+) -> None:
+    page = unescape((await staff_client.get("/rapporter?vis=alt", headers=STAFF)).text)
+    [link] = re.findall(rf'<a href="/\?vis=alle&{filters}">(.*?)</a>', page, re.DOTALL)
+    assert re.sub("<.*?>", "", link).split() == text.split()
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("/statistikk", "vis=mangler"),
+        ("/statistikk?since=2026-01-01&until=x", "since=2026-01-01&until=x&vis=mangler"),
+        ("/vaktstatistikk?until=2026-01-31", "until=2026-01-31&vis=hendelser"),
+    ],
+)
+async def test_earlier_address_redirects_to_its_chapter(
+    staff_client: AsyncClient, bus: Bus, old: str, new: str
+) -> None:
+    officer = SIGRID.model_copy(update={"roles": frozenset({"duty_officer"})})
+    bus.open_session("sigrid", officer, "operator")
+    answer = await staff_client.get(old, headers=STAFF)
+    assert answer.headers["location"] == f"/rapporter?{new}#detaljer"
+
+
+@pytest.mark.parametrize(("role", "has_log"), [("approver", False), ("duty_officer", True)])
+async def test_time_without_water_is_shown_also_without_access_to_the_log(
+    staff_client: AsyncClient, bus: Bus, role: str, has_log: bool
+) -> None:
+    bus.open_session("sigrid", SIGRID.model_copy(update={"roles": frozenset({role})}), "operator")
+    page = (await staff_client.get("/rapporter?vis=hendelser", headers=STAFF)).text
+    assert re.search(r"<td>\s*187\s*</td>", page)
+    assert ("incident-log.csv" in page) == has_log
+    assert not bus.of(GetDeficiencyStatistics)
 
 
 async def test_csv_has_a_row_for_each_group(staff_client: AsyncClient) -> None:
@@ -128,11 +200,13 @@ async def test_csv_has_a_row_for_each_group(staff_client: AsyncClient) -> None:
     assert rows["Restanse etter alder", "Over 90 dager"]["Eldste (dager)"] == "95"
     assert rows["Bestillinger", "Anboring"]["Bestilt"] == "3"
     assert rows["Hendelser per måned", "2025-12"]["Hendelser"] == "0"
+    approval = rows["Tid per fase", "Venter på godkjenning"]  # the year before comes last
+    assert (approval["Til og med"], approval["Tid i fasen, snitt (dager)"]) == ("2025-01-31", "2,5")
 
 
 async def test_each_table_links_to_a_csv_of_its_own(staff_client: AsyncClient, bus: Bus) -> None:
     page = (await staff_client.get("/rapporter", headers=STAFF)).text
-    assert "until=2026-01-31&amp;table=deadlines" in page
+    assert "until=2026-01-31&amp;table=months" in page
     answer = await staff_client.get(f"{API}.csv?table=deadlines", headers=STAFF)
     header, december, january = csv.reader(answer.text.splitlines(), delimiter=";")
     assert (len(header), december[0], january[-1]) == (4, "2025-12", "66,67")
@@ -147,7 +221,7 @@ async def test_report_works_while_notify_is_unavailable(
 ) -> None:
     bus.answer(SummariseIncidents, ServiceUnavailable("notify"))
     assert (await staff_client.get(API, headers=STAFF)).json()["incidents"] is None
-    for path in ("/rapporter", f"{API}.csv"):
+    for path in ("/rapporter?vis=alt", f"{API}.csv"):
         answer = await staff_client.get(path, headers=STAFF)
         assert answer.status_code == 200
         assert "Tallene for hendelser er ikke tilgjengelige" in answer.text
@@ -164,11 +238,10 @@ async def test_invalid_date_is_explained(staff_client: AsyncClient) -> None:
 @pytest.mark.parametrize(
     ("name", "values", "top", "segments"),
     [
-        ("volumes", {"received": 37, "answered": 10}, 40, [(0, 0, 92.5), (1, 0, 25)]),
-        ("times", {"median_days": 2, "p90_days": 5}, 5, [(0, 0, 40), (1, 40, 60)]),
-        ("times", {"median_days": None, "p90_days": None}, 1, []),
-        ("zone", WAITING, 5, [(0, 0, 20), (1, 20, 20), (2, 40, 60)]),
-        ("deadlines", {"within_deadline_share": 30.0}, 100, [(0, 0, 30)]),
+        ("months", {"median_days": 10, "p90_days": 37}, 40, [(0, 0, 25), (1, 25, 67.5)]),
+        ("months", {"median_days": 2, "p90_days": 5}, 5, [(0, 0, 40), (1, 40, 60)]),
+        ("months", {"median_days": None, "p90_days": None}, 1, []),
+        ("age", WAITING, 5, [(0, 0, 20), (1, 20, 20), (2, 40, 60)]),
     ],
 )
 def test_bars_are_proportional_to_their_figures(

@@ -60,6 +60,7 @@ nav:
   - Casework:
       - The operator portal: behaviour/operator-portal.md
       - The case queue: behaviour/queue.md
+      - Search for staff: behaviour/search.md
       - Staff case page: behaviour/case-page.md
       - Objections: behaviour/objections.md
       - Deadlines and reminders: deadlines.md

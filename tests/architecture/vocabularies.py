@@ -20,6 +20,7 @@ from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.features.properties.timeline import PropertyEventKind
 from gateway.features.reports import sections, tables
+from gateway.features.search.results import KINDS as SEARCH_KINDS
 from gateway.features.staff_cases.operator.from_applicant import REQUESTS
 from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
@@ -409,6 +410,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "security.method.": frozenset(literal_values(Proof)),
     "security.tag.": frozenset(get_args(SecurityTag)),
     "start.task.": frozenset(get_args(FirmTask)),
+    "search.kind.": frozenset(SEARCH_KINDS),
     "status.": frozenset(get_args(Status)),
     "stored_files.kind.": frozenset(get_args(FileFault)),
     "objections.kind.": frozenset(get_args(ObjectionKind)),

@@ -212,6 +212,8 @@ ZONE = (
     "/min-side/kalender",
 )
 DUTY = (
+    "/sok",
+    "/sok?q=vei",
     "/tavle",
     "/skjermer",
     "/vaktstatistikk",
@@ -224,7 +226,6 @@ DUTY = (
 )
 EDITOR = (
     "/i-dag",
-    "/sok",
     "/bilder/news:{post}",
     "/fagdager",
     "/fagdager/ny",

@@ -1,3 +1,5 @@
+chapters:
+  - {slug: sok, portal: operator, group: everybody, position: 15}
 help:
   operator:
-    /sok: ansatt#startsiden-og-menyen
+    /sok: sok#dette-finner-soket

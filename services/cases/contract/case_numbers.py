@@ -1,10 +1,11 @@
-"""Parsing of case numbers typed by users."""
+"""Parsing of case and order numbers typed by users."""
 
 from __future__ import annotations
 
 import re
+from typing import Literal
 
-_NUMBER = re.compile(r"va[- ]?(\d{4})[- ]?(\d{1,9})", re.IGNORECASE)
+_NUMBER = re.compile(r"(va|b)[- ]?(\d{4})[- ]?(\d{1,9})", re.IGNORECASE)
 
 
 _OF_AN_EARLIER_SYSTEM = re.compile(r"(19|20)\d{2}[/-]\d{1,9}")
@@ -16,7 +17,12 @@ def is_case_number(typed: str) -> bool:
     return bool(full_number(typed) or _OF_AN_EARLIER_SYSTEM.fullmatch(typed.strip()))
 
 
-def full_number(typed: str) -> str | None:
-    """Normalise `va 2026 12` to `VA-2026-000012`; return None if it is not a complete number."""
+def full_number(typed: str, series: Literal["VA", "B"] = "VA") -> str | None:
+    """Normalise `va 2026 12` to `VA-2026-000012`; return None if it is not a complete number.
+
+    Orders have the series `B`.
+    """
     number = _NUMBER.fullmatch(typed.strip())
-    return f"VA-{number[1]}-{int(number[2]):06}" if number else None
+    if number is None or number[1].upper() != series:
+        return None
+    return f"{series}-{number[2]}-{int(number[3]):06}"

@@ -20,6 +20,12 @@ class MeterFact(Base):
     __tablename__ = "meter_fact"
     __table_args__ = (
         Index("ix_meter_fact_key", "utility", "key"),
+        Index(
+            "ix_meter_fact_search",
+            *("key", "street"),
+            postgresql_using="gin",
+            postgresql_ops={"key": "gin_trgm_ops", "street": "gin_trgm_ops"},
+        ),
         Index("ix_meter_fact_plot", "utility", "plot", postgresql_where=text("plot <> ''")),
         Index("ix_meter_fact_street", "utility", "street", postgresql_where=text("plot = ''")),
     )

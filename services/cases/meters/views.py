@@ -46,13 +46,13 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
     found = register.list_meters(
         session, utility, keys.distinct().order_by(MeterFact.key).limit(limit)
     )
-    hits = (x for x in found if (part and part in x.key) or _is_match(typed, x.place))
-    items = _views(session, utility, hits)
+    hits = [x for x in found if (part and part in x.key) or is_match(typed, x.place)]
+    items = _views(session, utility, hits) if hits else []
     return MeterPage(items=items, next=found[-1].key if len(found) == limit else None)
 
 
-def _is_match(typed: CadastralNumber | StreetAddress | None, place: Place) -> bool:
-    """Return whether a meter is now where one of its facts was found."""
+def is_match(typed: CadastralNumber | StreetAddress | None, place: Place) -> bool:
+    """Return whether a place is at a typed address, street or cadastral number."""
     if isinstance(typed, CadastralNumber):
         is_part = typed.fnr in (0, place.fnr) and typed.snr in (0, place.snr)
         return place.plot == f"{typed.gnr}/{typed.bnr}" and is_part

@@ -29,6 +29,9 @@ from services.cases.model.case_indexes import PLACED_LAT, PLACED_LON
 from services.cases.model.read_models import KnownFirm
 from services.chassis.messages import Actor
 
+ON_SITE = "(details ->> 'on_site')"
+"""SQL for the name and phone number of an order's contact on site."""
+
 
 def _coordinate(sql: str, case_id: Mapped[str]) -> Mapped[float | None]:
     """Map a coordinate of the order's case; null for a draft, which staff may not read."""
@@ -48,6 +51,12 @@ class WorkOrder(Base):
         Index("ix_work_order_unanswered", "starts_at", postgresql_where=text("status = 'sent'")),
         Index("ix_work_order_placed", "utility", "created_at"),
         Index("ix_work_order_firm", "utility", "firm_id", "starts_at"),
+        Index("ix_work_order_place", text("pieces_of(place)"), postgresql_using="gin"),
+        Index(
+            "ix_work_order_phone",
+            text(f"regexp_replace({ON_SITE}, '[^0-9]', '', 'g') gin_trgm_ops"),
+            postgresql_using="gin",
+        ),
     )
 
     id: Mapped[str] = mapped_column(primary_key=True)

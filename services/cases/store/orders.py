@@ -2,25 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import UTC, date, datetime
 
-from sqlalchemy import ColumnElement, and_, func, null, or_, select, update
+from sqlalchemy import ColumnElement, and_, func, literal_column, null, or_, select, update
 from sqlalchemy.orm import Session
 
+from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.order_errors import OrderNotFound
 from services.cases.domain.order_moves import HOLDS_A_CREW, OPEN
 from services.cases.domain.order_times import Booking, Interval
 from services.cases.model import Case, KnownFirm, WorkOrder
-from services.cases.model.orders import KnownOutage
+from services.cases.model.orders import ON_SITE, KnownOutage
 from services.cases.store.access import side_of, visible
+from services.cases.store.words import has_phone
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
 from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work, once_per_read
 from services.chassis.messages import Actor
-from services.chassis.norway import end_of_day, start_of_day
+from services.chassis.norway import end_of_day, searched_phone, start_of_day
 
 MAX_CALENDAR_ORDERS = 2000
 """Maximum orders in a calendar; ten crews handle about 600 a month."""
@@ -184,6 +186,30 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
     return paginate(
         rows, wanted.limit, lambda last: cursors.write(last.starts_at or UNPLANNED_AT, last.id)
     )
+
+
+def search(work: Work, q: str, case_ids: Collection[str], limit: int) -> list[WorkOrder]:
+    """Return the newest orders with this number, place or site contact, or on these cases.
+
+    An order whose site contact is shielded is not found by that phone number.
+    """
+    if number := full_number(q, "B"):
+        found = [WorkOrder.number == number]
+    else:
+        found = [WorkOrder.case_id.in_(case_ids)]
+        if phone := searched_phone(q):
+            found.append(has_phone(literal_column(ON_SITE), phone))
+        else:
+            found.append(func.pieces_of(WorkOrder.place).bool_op("@@")(func.beginnings(q)))
+    rows = work.session.scalars(
+        select(WorkOrder)
+        .where(_visible(work.actor), or_(*found))
+        .order_by(WorkOrder.created_at.desc(), WorkOrder.id)
+        .limit(limit)
+    )
+    if not searched_phone(q):
+        return list(rows)
+    return [x for x in rows if not (x.withheld and x.withheld.hides_text(x.details.on_site))]
 
 
 def is_off_at_incident(session: Session, utility: str, reference: str) -> bool:

@@ -48,6 +48,7 @@ from services.cases.store.list_rows import ListedCase
 from services.cases.store.words import (
     firm_mark,
     half_year_marks,
+    has_phone,
     in_index,
     matching,
     searches_substrings,
@@ -57,6 +58,7 @@ from services.cases.store.words import (
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
+from services.chassis.norway import searched_phone
 
 EXCERPT = 'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""'
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
@@ -103,6 +105,7 @@ def _matches(actor: Actor, q: str) -> ColumnElement[bool]:
     return and_(
         CaseMessage.utility == actor.utility,
         _readable(actor),
+        ~_message_is_withheld(actor) if searched_phone(q) else true(),
         literal_column(MESSAGE_WORDS).op("@@")(_query(q)),
         func.querytree(_query(q)) != "T",  # `-word` alone would match almost every message
     )
@@ -160,9 +163,14 @@ class _Listing(NamedTuple):
 
     @property
     def not_by_withheld(self) -> Conditions:
-        """For firms, a case with withheld answers must match without its form."""
+        """For firms, a case with withheld answers must match without its form.
+
+        Staff read those answers, but a phone number that is among them does not find the case.
+        """
         if side_of(self.work.actor) != "firm":
-            return ()
+            phone = searched_phone(self.wanted.q)
+            withheld = type_coerce(Case.withheld, JSONB)["answers"].astext
+            return (has_phone(withheld, phone).is_not(True),) if phone else ()
         names = Case.number, Case.title, Case.place, Case.property_text, Case.type_text
         text = func.concat_ws(" ", *names, Case.firm_name, answer(OWN_REFERENCE))
         words = func.to_tsvector("norwegian", text), func.pieces_of(text), func.plain_text(text)
@@ -270,9 +278,10 @@ def _searched_with_messages(listing: _Listing) -> tuple[Hits, dict[str, str]]:
     if not by_message:
         return hits, {}
     ids = [case_id for case_id, _key in by_message]
-    either = Case.id.in_([*ids, *(case_id for case_id, _key in hits)])
-    merged = listing.first(select(Case.id).where(either))
-    return merged, excerpts(work.session, work.actor, ids, q)
+    either = {*ids, *(case_id for case_id, _key in hits)}
+    if len(either) > len(hits):
+        hits = listing.first(select(Case.id).where(Case.id.in_(either))) if hits else by_message
+    return hits, excerpts(work.session, work.actor, ids, q)
 
 
 def _searched(listing: _Listing) -> Hits:
@@ -294,7 +303,8 @@ def _searched(listing: _Listing) -> Hits:
         if searches_substrings(wanted.q):
             few = _find_few(work, wanted.q)
             if len(few) <= MAX_ID_LOOKUPS:
-                return listing.first(select(Case.id).where(*conditions, Case.id.in_(few)))
+                among = select(Case.id).where(*conditions, Case.id.in_(few))
+                return listing.first(among) if few else []
         if sorting.key(wanted.sort) is Case.updated_at:
             return listing.first(_newest_half_years_first(work, wanted, conditions))
     return listing.first(_among_all(work, wanted, conditions))

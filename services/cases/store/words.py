@@ -1,7 +1,8 @@
 """SQL conditions for full-text search of cases.
 
 A search matches Norwegian word stems and prefixes of names, numbers, addresses and answers. A
-single word also matches any substring of a name or an address, and a street any of its spellings.
+single word also matches any substring of a name or an address. A street and a phone number match in
+any of their spellings.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ from sqlalchemy.orm import Session
 from services.cases.model import Case
 from services.cases.model.case_indexes import FOUND_BY
 from services.chassis import clock
-from services.chassis.norway import plain_words
+from services.chassis.norway import plain_words, searched_phone
 from services.chassis.norway.streets import with_street_keys
 
 REREAD_SECONDS = 600.0
@@ -121,7 +122,7 @@ def share_of_cases(session: Session, q: str) -> float:
 def matching(q: str, search: Any, pieces: Any, search_text: Any) -> ColumnElement[bool]:
     """Return the SQL condition that all words match by stem or by prefix, ignoring accents."""
     found = [search.op("@@")(_stems(q)), pieces.op("@@")(func.beginnings(q))]
-    if keyed := _by_street_keys(q):
+    if keyed := _as_stored(q):
         found.append(pieces.op("@@")(func.beginnings(keyed)))
     return or_(*found, _has_substring(search_text, q)) if searches_substrings(q) else or_(*found)
 
@@ -132,7 +133,7 @@ def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
     `mark` restricts it to the cases indexed with that marker token.
     """
     requested = _index_query(q, _uncommon(session, q))
-    if keyed := _by_street_keys(q):
+    if keyed := _as_stored(q):
         by_keys = func.beginnings(_uncommon(session, keyed))
         requested = requested.op("||", return_type=TSQUERY())(by_keys)
     if mark is None:
@@ -142,6 +143,12 @@ def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
     if not searches_substrings(q):
         return found
     return or_(found, and_(INDEXED_WORDS.op("@@")(mark), _has_substring(Case.search_text, q)))
+
+
+def has_phone(written: ColumnElement[Any], phone: str) -> ColumnElement[bool]:
+    """Return the SQL condition that a text contains an E.164 number, however it is grouped."""
+    digits = func.regexp_replace(written, "[^0-9]", "", "g")
+    return digits.like(f"%{phone.removeprefix('+47').removeprefix('+')}%")
 
 
 def firm_mark(utility: str, firm_id: str) -> ColumnElement[Any]:
@@ -164,8 +171,10 @@ def half_year_marks(utility: str, at: ScalarSelect[Any], *, descending: bool) ->
     return select(func.unnest(array([own, following, others])).label("mark")).subquery()
 
 
-def _by_street_keys(q: str) -> str:
-    """Return the search with the keys of its street names; empty if it has none."""
+def _as_stored(q: str) -> str:
+    """Return a phone number as E.164, or the search with its streets' keys; otherwise empty."""
+    if phone := searched_phone(q):
+        return phone
     keyed = "" if _SEARCH_OPERATORS.search(q) else with_street_keys(q)
     return keyed if "#" in keyed else ""
 

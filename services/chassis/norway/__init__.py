@@ -36,6 +36,7 @@ from services.chassis.norway.phone import (
     parse_mobile,
     parse_phone,
     parse_shown_phone,
+    searched_phone,
     show_phone,
 )
 from services.chassis.norway.postal import PostalAddress, postal_lines
@@ -80,6 +81,7 @@ __all__ = [
     "plain_words",
     "postal_lines",
     "push_to_working_day",
+    "searched_phone",
     "show_phone",
     "start_of_day",
     "working_days_between",

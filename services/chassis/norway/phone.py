@@ -64,6 +64,15 @@ def parse_shown_phone(text: str) -> str:
     return parse_phone(text)
 
 
+def searched_phone(q: str) -> str:
+    """Return a search that is a whole phone number as E.164, and otherwise an empty string."""
+    try:
+        phone = parse_shown_phone(q)
+    except ValueError:
+        return ""
+    return phone if phone.startswith("+") else ""
+
+
 def show_phone(phone: str) -> str:
     """Format `+4755567815` as `55 56 78 15`; foreign numbers include their country code.
 

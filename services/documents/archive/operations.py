@@ -20,6 +20,8 @@ from services.documents.archive.store import desk, queue
 from services.documents.archive.transitions import confirm
 from services.documents.contract.archive import (
     MANUAL_CAUSES,
+    ArchivedCase,
+    ArchivedCases,
     ArchiveHandover,
     ArchiveSettingsView,
     CaseArchive,
@@ -31,6 +33,7 @@ from services.documents.contract.errors import AlreadyFiled, NotQueued, NotSenda
 from services.documents.contract.operations import ListDocuments
 from services.documents.contract.operations.archive import (
     ConfirmHandover,
+    FindArchivedCases,
     GetArchiveSettings,
     GetCaseArchive,
     ListHandovers,
@@ -89,6 +92,20 @@ def load_case_documents(request: LoadCaseDocuments, work: Work) -> CaseDocuments
     journal = list_documents(ListDocuments(case_id=request.case_id), work)
     known = archive_cases.find_number(work.session, request.case_id)
     return CaseDocuments(items=journal.items, archive_number=known.number if known else "")
+
+
+@autocommit
+def find_archived_cases(request: FindArchivedCases, work: Work) -> ArchivedCases:
+    number = rules.parse_number(request.archive_number)
+    found = archive_cases.list_numbered(work, number.year, number.sequence) if number else []
+    return ArchivedCases(
+        items=[
+            ArchivedCase(
+                case_id=x.case_id, number=x.number or "", type_title=x.type_title, place=x.place
+            )
+            for x in found
+        ]
+    )
 
 
 @autocommit

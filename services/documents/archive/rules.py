@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from datetime import timedelta
 from typing import NamedTuple
+
+from services.documents.contract.archive import ARCHIVE_NUMBER
 
 OVERDUE_AFTER = timedelta(days=1)
 """How long an entry may be without a receipt before the desk lists it."""
@@ -19,7 +20,6 @@ ACKNOWLEDGED_WAIT = timedelta(days=1)
 """How long to wait for the receipt after the archive has acknowledged a message."""
 EARLY_REPLY_RETENTION = timedelta(days=1)
 MIN_BYTES_PER_SECOND = 512 * 1024
-_NUMBER = re.compile(r"((?:19|20)[0-9]{2}) ?/ ?([0-9]{1,9})(?: ?- ?([0-9]{1,6}))?")
 
 
 class ArchiveNumber(NamedTuple):
@@ -36,7 +36,7 @@ class ArchiveNumber(NamedTuple):
 
 def parse_number(text: str) -> ArchiveNumber | None:
     """Parse `2026/4711` or `2026/4711-3`. Return None for anything else."""
-    found = _NUMBER.fullmatch(text)
+    found = ARCHIVE_NUMBER.fullmatch(text)
     if found is None:
         return None
     return ArchiveNumber(int(found[1]), int(found[2]), int(found[3]) if found[3] else None)

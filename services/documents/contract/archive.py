@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, datetime
 from typing import Annotated, Literal
 
@@ -10,6 +11,8 @@ from pydantic import Field
 from services.chassis.messages import Message, OneLine
 from services.chassis.norway import Kommunenr
 
+ARCHIVE_NUMBER = re.compile(r"((?:19|20)[0-9]{2}) ?/ ?([0-9]{1,9})(?: ?- ?([0-9]{1,6}))?")
+"""A case's number in the archive, optionally with an entry's: `2026/4711-3`."""
 ARCHIVE_ROLES = ("archivist", "administrator")
 """The roles that configure the hand-over and resolve its failures."""
 ARCHIVE_READERS = (*ARCHIVE_ROLES, "auditor")
@@ -105,6 +108,22 @@ class HandoverPage(Message):
     counts: HandoverCounts
     items: list[ArchiveHandover]
     next: str | None = None
+
+
+class ArchivedCase(Message):
+    """A case that has a number in the archive."""
+
+    case_id: str
+    number: str
+    type_title: str
+    """In bokmål, the journal's language."""
+    place: str
+
+
+class ArchivedCases(Message):
+    """The cases with one archive number. Each municipality's archive may have used it."""
+
+    items: list[ArchivedCase]
 
 
 class CaseArchive(Message):

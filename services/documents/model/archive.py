@@ -35,6 +35,7 @@ class ArchiveCase(Base):
     """A case's number in the archive."""
 
     __tablename__ = "archive_case"
+    __table_args__ = (Index("ix_archive_case_number", "utility", "year", "sequence"),)
 
     case_id: Mapped[str] = mapped_column(primary_key=True)
     utility: Mapped[str]

@@ -76,6 +76,8 @@ def paused_firms() -> list[str]:
 
 def last_answers(session: Session, orgnrs: list[str]) -> dict[str, RegistryAnswer]:
     """Return cached lookups of any age, by organisation number."""
+    if not orgnrs:
+        return {}
     rows = session.scalars(select(RegistryEntry).where(RegistryEntry.orgnr.in_(orgnrs)))
     return {row.orgnr: RegistryAnswer.model_validate(row.answer) for row in rows}
 

@@ -6,11 +6,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import func, or_, select, tuple_
+from sqlalchemy import false, func, or_, select, tuple_
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.chassis.ids import new_id
+from services.chassis.norway import searched_phone
 from services.identity.contract.errors import FirmNotFound
 from services.identity.contract.types.enums import FirmStatus
 from services.identity.model.firms import (
@@ -138,7 +139,9 @@ def page(
     if wanted.q:
         digits = "".join(wanted.q.split())
         by_number = Firm.orgnr.startswith(digits, autoescape=True)
-        query = query.where(or_(contains_text(wanted.q, FirmAtUtility.name), by_number))
+        phone = searched_phone(wanted.q)
+        by_phone = FirmAtUtility.phone == phone if phone else false()
+        query = query.where(or_(contains_text(wanted.q, FirmAtUtility.name), by_number, by_phone))
     if wanted.warned:
         query = query.join(RegistryEntry, RegistryEntry.orgnr == Firm.orgnr).where(
             func.jsonb_array_length(RegistryEntry.answer["warnings"]) > 0

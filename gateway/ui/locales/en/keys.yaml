@@ -5,7 +5,7 @@ keys:
   select: Select or deselect the case
   open: Open the case
   close_preview: Close the preview
-  search: Search
+  search: Go to the search field
   help: Show the shortcuts
   submit: Submit the form you are in, or run the page's main action
   enabled: Use single-character shortcuts

@@ -5,7 +5,7 @@ keys:
   select: Merk saken, eller fjern merket
   open: Åpne saken
   close_preview: Lukk forhåndsvisningen
-  search: Søk
+  search: Gå til søkefeltet
   help: Vis hurtigtastene
   submit: Send skjemaet du står i, eller utfør hovedhandlingen på siden
   enabled: Bruk hurtigtaster med ett tegn

@@ -5,7 +5,7 @@ keys:
   select: Merk saka, eller fjern merket
   open: Opne saka
   close_preview: Lukk førehandsvisinga
-  search: Søk
+  search: Gå til søkjefeltet
   help: Vis snøggtastane
   submit: Send skjemaet du står i, eller utfør hovudhandlinga på sida
   enabled: Bruk snøggtastar med eitt teikn

@@ -34,11 +34,8 @@ function showHelp() {
 }
 
 function focusSearch() {
-  const field = document.querySelector("main input[type=search]");
-  if (!field) {
-    location.assign("/#q");
-    return;
-  }
+  const field = document.getElementById("hovedsok");
+  if (!field) return;
   field.focus();
   field.select();
 }
@@ -74,6 +71,11 @@ function handleKey(event) {
   if (event.defaultPrevented || event.isComposing || event.altKey) return;
   if (event.ctrlKey || event.metaKey) {
     if (event.key === "Enter") pressMainAction(event);
+    // In a text editor, Ctrl+K conventionally inserts a link.
+    if (event.key?.toLowerCase() === "k" && !event.shiftKey && !event.target.closest("[contenteditable], dialog")) {
+      event.preventDefault();
+      focusSearch();
+    }
   } else if (isEnabled && shortcuts.has(event.key) && !event.target.closest(TYPING)) {
     event.preventDefault();
     shortcuts.get(event.key)();

@@ -20,6 +20,7 @@ from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
 from services.cases.store import case_types, cases, previous_firms, search
 from services.chassis.db.work import Work, autocommit
+from services.chassis.norway import searched_phone
 
 
 @autocommit
@@ -77,12 +78,14 @@ def _matched_answers(
 ) -> dict[str, list[MatchedAnswer]]:
     if not q or not case_ids:
         return {}
-    matched = {}
-    for form in answers.list_forms(work.session, case_ids, q):
+    matched, phone = {}, searched_phone(q)
+    for form in answers.list_forms(work.session, tuple(case_ids), q):
         case_type = case_types.get(work.session, form.type, form.type_version)
         values = without_reference(case_type.roles, form.values) if shared else form.values
         values = withheld_from(work.actor, form.withheld).form(values)
-        matched[form.case_id] = match_answers(case_type.text_answers(values), q, form.stems)
+        texts = list(case_type.text_answers(values))
+        by_phone = match_answers(texts, phone, []) if phone else []
+        matched[form.case_id] = by_phone or match_answers(texts, q, form.stems)
     return matched
 
 

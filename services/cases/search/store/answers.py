@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from typing import Any, NamedTuple
 
 from sqlalchemy import func, select
@@ -10,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from services.cases.domain.withheld import Withheld
 from services.cases.model import Case
+from services.chassis.db.work import once_per_read
 
 
 class SearchedForm(NamedTuple):
@@ -23,7 +23,8 @@ class SearchedForm(NamedTuple):
     stems: list[str]
 
 
-def list_forms(session: Session, case_ids: Collection[str], q: str) -> list[SearchedForm]:
+@once_per_read
+def list_forms(session: Session, case_ids: tuple[str, ...], q: str) -> list[SearchedForm]:
     """Return the forms of cases that the caller has already been allowed to list."""
     stems = func.tsvector_to_array(func.to_tsvector("norwegian", q))
     forms = select(Case.id, Case.type, Case.type_version, Case.form, Case.withheld, stems)

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis.clock import OSLO
 from services.chassis.db.planned import PLANNED
+from services.chassis.db.work import Work
 from services.documents.archive.messages import Entry, Folder
 from services.documents.model import (
     ArchiveCase,
@@ -20,6 +21,7 @@ from services.documents.model import (
     Document,
 )
 from services.documents.store import documents
+from services.documents.store.access import visible_to
 
 
 def load_folders(session: Session, case_ids: Collection[str]) -> dict[str, Folder]:
@@ -97,6 +99,15 @@ def set_number(
         .values(case_id=row.case_id, utility=row.utility, **values)
         .on_conflict_do_nothing()
     )
+
+
+def list_numbered(work: Work, year: int, sequence: int) -> Sequence[CaseAccess]:
+    """Return the cases that the actor may see and that have this number in the archive."""
+    numbered = select(ArchiveCase.case_id).filter_by(
+        utility=work.actor.utility, year=year, sequence=sequence
+    )
+    found = select(CaseAccess).where(CaseAccess.case_id.in_(numbered), visible_to(work.actor))
+    return work.session.scalars(found.order_by(CaseAccess.number)).all()
 
 
 def find_number(session: Session, case_id: str) -> ArchiveCase | None:

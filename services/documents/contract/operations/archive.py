@@ -11,6 +11,7 @@ from services.chassis.norway import Day
 from services.documents.contract.archive import (
     ARCHIVE_READERS,
     ARCHIVE_ROLES,
+    ArchivedCases,
     ArchiveHandover,
     ArchiveSettingsView,
     CaseArchive,
@@ -72,6 +73,14 @@ class GetCaseArchive(Query[CaseArchive]):
     access = staff()
 
     case_id: str
+
+
+class FindArchivedCases(Query[ArchivedCases]):
+    """List the cases that the caller may see and that have this number in the archive."""
+
+    access = staff()
+
+    archive_number: Annotated[str, Field(max_length=40), OneLine]
 
 
 class ResendHandover(Command[ArchiveHandover]):

@@ -83,7 +83,7 @@ class ListFirms(Query[FirmPage]):
     status: FirmStatus | None = None
     """Status filter. `waiting` includes firms with a pending change of name or professions."""
     q: Annotated[str, Field(max_length=100), OneLine] = ""
-    """Part of the firm's name, or the start of its organisation number."""
+    """Part of the firm's name, the start of its organisation number, or its phone number."""
     warned: bool = False
     """List only firms with a warning from Enhetsregisteret."""
     cursor: str = ""

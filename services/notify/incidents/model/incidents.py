@@ -18,6 +18,9 @@ LAT, LON = (f"(CAST(report #>> '{{place,{part}}}' AS double precision))" for par
 CASE_ID = "(facts ->> 'case_id')"
 ADDRESS_KEY = "lower(replace(split_part(report #>> '{place,address}', ',', 1), ' ', ''))"
 """SQL for the street and house number, in lower case and without spaces."""
+REPORTER_PHONE = "(report #>> '{reporter,phone}')"
+WORDS = "report_words(report)"
+"""SQL for the words of the report's place, reporter and description; a migration defines it."""
 
 
 class Incident(Base):
@@ -30,6 +33,8 @@ class Incident(Base):
         Index("ix_incident_outages", "outage_ids", postgresql_using="gin"),
         Index("ix_incident_case", "utility", text(CASE_ID)),
         Index("ix_incident_address", "utility", text(ADDRESS_KEY)),
+        Index("ix_incident_reporter", "utility", text(REPORTER_PHONE)),
+        Index("ix_incident_words", text(WORDS), postgresql_using="gin"),
         Index("ix_incident_position", "utility", text(LAT), text(LON)),
         Index(
             "ix_incident_escalate",

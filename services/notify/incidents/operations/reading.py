@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
-from services.chassis.db.work import Work
-from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.chassis.db.work import Work, autocommit
+from services.notify.contract.operations.incidents import (
+    GetIncident,
+    ListIncidents,
+    SearchIncidents,
+)
 from services.notify.contract.roles import SCREEN
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.incident_search import FoundIncident, FoundIncidents
 from services.notify.contract.types.incidents import Incidents, IncidentView
 from services.notify.contract.types.property_incidents import INCIDENT_READER_ROLES
 from services.notify.incidents.locked_incident import find_incident
-from services.notify.incidents.store import incident_list, incidents
+from services.notify.incidents.store import incident_list, incidents, search
+from services.notify.incidents.texts import describe_place
 from services.notify.incidents.views import view, whole_view
 
 
@@ -24,6 +31,24 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
     parts = incidents.parts_of(work.session, [row.reference for row in rows])
     return Incidents(
         items=[view(row, parts.get(row.reference, ()), counts.get(row.source, 0)) for row in rows]
+    )
+
+
+@autocommit
+def search_incidents(request: SearchIncidents, work: Work) -> FoundIncidents:
+    rows = search.search(work.session, work.actor.utility, request.q, request.limit)
+    reports = ((row, EmergencyReport.model_validate(row.report)) for row in rows)
+    return FoundIncidents(
+        items=[
+            FoundIncident(
+                reference=row.reference,
+                reported_at=row.reported_at,
+                state=row.state,
+                place=describe_place(report.place, work.actor.language),
+                description=report.description,
+            )
+            for row, report in reports
+        ]
     )
 
 

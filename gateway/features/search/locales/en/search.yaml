@@ -1,3 +1,21 @@
 search:
-  everything: Search the portal
-  submit: Show results
+  everything: "Search the portal"
+  submit: "Show results"
+  results_for: "Results for “{q}”"
+  help: "Search for an address, a name, a phone number, a gnr/bnr, or the number of a case, meter, order or incident."
+  no_hits: "No results"
+  searched_in: "Searched:"
+  nothing_to_search: "Your roles give no access to anything that the search covers."
+  unavailable: "These cannot be searched right now:"
+  all: "See all"
+  narrow: "Only the newest are shown. Type more to narrow the search."
+  in_address_register: "Search the address register"
+  in_manual: "Search the help"
+  kind:
+    cases: "Cases"
+    properties: "Properties"
+    meters: "Meters"
+    orders: "Orders"
+    firms: "Firms"
+    incidents: "Incidents"
+    archive: "Case numbers in the archive"

@@ -1,3 +1,21 @@
 search:
-  everything: Søk i portalen
-  submit: Vis treff
+  everything: "Søk i portalen"
+  submit: "Vis treff"
+  results_for: "Treff på «{q}»"
+  help: "Søk på adresse, navn, telefonnummer, gnr/bnr eller nummeret på en sak, måler, bestilling eller hendelse."
+  no_hits: "Ingen treff"
+  searched_in: "Vi søkte i:"
+  nothing_to_search: "Rollene dine gir ikke tilgang til noe av det søket dekker."
+  unavailable: "Dette kan du ikke søke i akkurat nå:"
+  all: "Se alle"
+  narrow: "Bare de nyeste vises. Skriv mer for å avgrense søket."
+  in_address_register: "Søk i adresseregisteret"
+  in_manual: "Søk i hjelpen"
+  kind:
+    cases: "Saker"
+    properties: "Eiendommer"
+    meters: "Målere"
+    orders: "Bestillinger"
+    firms: "Foretak"
+    incidents: "Hendelser"
+    archive: "Saksnummer i arkivet"

@@ -1,3 +1,21 @@
 search:
-  everything: Søk i portalen
-  submit: Vis treff
+  everything: "Søk i portalen"
+  submit: "Vis treff"
+  results_for: "Treff på «{q}»"
+  help: "Søk på adresse, namn, telefonnummer, gnr/bnr eller nummeret på ei sak, ein målar, ei bestilling eller ei hending."
+  no_hits: "Ingen treff"
+  searched_in: "Vi søkte i:"
+  nothing_to_search: "Rollene dine gir ikkje tilgang til noko av det søket dekkjer."
+  unavailable: "Dette kan du ikkje søkje i akkurat no:"
+  all: "Sjå alle"
+  narrow: "Berre dei nyaste blir viste. Skriv meir for å avgrense søket."
+  in_address_register: "Søk i adresseregisteret"
+  in_manual: "Søk i hjelpa"
+  kind:
+    cases: "Saker"
+    properties: "Eigedomar"
+    meters: "Målarar"
+    orders: "Bestillingar"
+    firms: "Føretak"
+    incidents: "Hendingar"
+    archive: "Saksnummer i arkivet"

@@ -74,6 +74,7 @@ ASKED: dict[tuple[Portal, Language], dict[str, str]] = {
         "add a colleague": "brukere#legg-til-en-kollega",
     },
     ("operator", "nb"): {
+        "finne saken med arkivnummer": "sok#dette-finner-soket",
         "hvordan sender jeg mangelbrev": "saksbehandling#gangen-i-en-sak",
         "skrivefeil i vedtaket": "saksbehandling#rett-en-feil-i-vedtaket",
         "hva er journalført i dag": "dokumenter#journalen-pa-tvers-av-saker",

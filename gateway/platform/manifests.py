@@ -18,6 +18,7 @@ from services.chassis.messages import Message
 from services.chassis.messages.modules import Module
 from services.identity.contract.types.enums import FirmRole, StaffRole
 
+MenuGroup = Literal["field", "registers", "archive", "content"]
 AdministrationGroup = Literal["casework", "content", "access", "fees", "integrations", "portal"]
 Slot = Literal[
     "contractor_status",  # inside the status box of a firm's case page
@@ -41,15 +42,11 @@ class MenuEntry(Message):
     label: str
     """A translation key."""
     position: int
-    daily: tuple[StaffRole, ...] = ()
-    """The roles that get the entry in the bar."""
-    occasional: tuple[StaffRole, ...] = ()
-    """The roles that get the entry under "More"."""
+    roles: tuple[StaffRole, ...] = ()
+    """Empty for all staff."""
+    group: MenuGroup | None = None
     covers: tuple[str, ...] = ()
     """Other paths that belong to the entry, with everything below them."""
-    count: str = ""
-    """The field of `GET /api/v1/operator/menu-counts` that is shown beside the label."""
-    counted_for: tuple[StaffRole, ...] = ()
 
 
 class AdministrationEntry(Message):

@@ -5,12 +5,18 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from gateway.platform.manifests import AdministrationEntry, MenuEntry, manifests
+from gateway.platform.manifests import AdministrationEntry, MenuEntry, MenuGroup, manifests
 from gateway.platform.modules import is_served
 from services.chassis.messages import Actor
 
-MAX_IN_BAR = 6
-"""The number of entries that fit on one line at 1280 px. Further entries go under "More"."""
+MAX_IN_BAR = 7
+"""A user with more entries gets them in groups."""
+GROUP_LABELS: dict[MenuGroup | None, str] = {
+    "field": "staff_frame.field",
+    "registers": "staff_frame.registers",
+    "archive": "staff_frame.archive",
+    "content": "staff_frame.content",
+}
 ENTRIES = sorted((x for each in manifests() for x in each.menu), key=lambda x: x.position)
 ADMINISTRATION = sorted(
     (x for each in manifests() for x in each.administration), key=lambda x: x.position
@@ -21,28 +27,29 @@ ADMINISTRATION = sorted(
 class Menu:
     """One user's main menu on one page."""
 
-    bar: list[MenuEntry]
-    more: list[MenuEntry]
+    bar: dict[str, list[MenuEntry]]
+    """The entries behind each label in the bar. A single entry is shown as a link."""
     current: MenuEntry | None
     """The entry that the page belongs to."""
-    counted: list[MenuEntry]
-    """The entries that show a count."""
 
 
 def menu_for(actor: Actor, path: str, modules_off: Collection[str] = ()) -> Menu:
     """Return the menu for the actor's roles, with the entry that `path` belongs to."""
-    served = [entry for entry in ENTRIES if is_served(entry.href, modules_off)]
-    bar = [entry for entry in served if actor.has(*entry.daily)][:MAX_IN_BAR]
-    more = [
-        entry for entry in served if entry not in bar and actor.has(*entry.daily, *entry.occasional)
-    ]
-    counted = [entry for entry in served if actor.has(*entry.counted_for)]
-    return Menu(bar, more, _entry_of(path, [*bar, *more]), counted)
+    own = [x for x in ENTRIES if _is_for(actor, x) and is_served(x.href, modules_off)]
+    groups = GROUP_LABELS if len(own) > MAX_IN_BAR else {}
+    bar: dict[str, list[MenuEntry]] = {}
+    for entry in own:
+        bar.setdefault(groups.get(entry.group, entry.label), []).append(entry)
+    return Menu(bar, _entry_of(path, own))
 
 
 def administration_for(actor: Actor) -> list[AdministrationEntry]:
     """Return the links on the administration page that the actor may open."""
-    return [entry for entry in ADMINISTRATION if not entry.roles or actor.has(*entry.roles)]
+    return [entry for entry in ADMINISTRATION if _is_for(actor, entry)]
+
+
+def _is_for(actor: Actor, entry: MenuEntry | AdministrationEntry) -> bool:
+    return not entry.roles or actor.has(*entry.roles)
 
 
 def _entry_of(path: str, entries: list[MenuEntry]) -> MenuEntry | None:

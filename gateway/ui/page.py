@@ -53,10 +53,12 @@ async def page(
 
     If a form was rejected, its problem is shown and determines the HTTP status. `for_utility`
     replaces the caller's utility in the header, the banners and the duty number.
+    A page that has `on_call` among its values saves the call that fetches it for the header.
     """
+    off = modules_off(request, caller)
     site, on_call = await asyncio.gather(
         gateway_of(request).part(SiteContextCache).get(for_utility or caller.utility),
-        on_call_now(caller, modules_off(request, caller)),
+        asyncio.sleep(0) if "on_call" in values else on_call_now(caller, off),
     )
     whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}
     if status is None:

@@ -116,6 +116,7 @@ from services.documents.updates.reactions import cases, identity, notify
     "public_journal",
     "redaction",
     "retention",
+    "waiting_work",
 )
 class DocumentsService:
     """The nameko service for uploads, case journals, previews and the utility's letters."""

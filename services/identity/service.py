@@ -30,6 +30,7 @@ from services.identity.practice import sweeps as practice_sweeps
     "practice",
     "secret_links",
     "utilities",
+    "waiting_work",
     check_step_up=ensure_stepped_up,
 )
 class IdentityService:

@@ -64,6 +64,7 @@ recording.FOLLOWERS[:] = following.follow_outage, shut_offs.follow_outage
     "problem_reports",
     "publishing",
     "seminars",
+    "waiting_work",
     "webhooks",
 )
 class NotifyService:

@@ -36,7 +36,7 @@ def meter_notices(testbed: Description, count: int) -> tuple[str, list[str]]:
 
 def caseworker(new_client: NewWindow, **options: Any) -> Window:
     window = new_client("operator", viewport={"width": 1280, "height": 900}, **options)
-    window.log_in(*STAFF["caseworker"])
+    window.log_in(*STAFF["caseworker"], at="/")
     return window
 
 
@@ -52,11 +52,11 @@ def test_25_notices_fit_on_the_screen_and_are_accepted_one_by_one_or_together(
     expect(page.locator("#faner [aria-current]")).to_contain_text("Venter på meg")
     assert page.evaluate(ROWS_IN_VIEW) >= 25
 
-    page.keyboard.press("/")
-    page.keyboard.type(street)
+    page.click("#filtre > summary")
+    page.fill("#q", street)
     page.keyboard.press("Enter")
-    page.wait_for_url(f"**q={street}")
-    page.goto(page.url.replace("vis=alle", "vis=min-tur&sort=submitted"))
+    expect(page.locator("#antall")).to_contain_text(f"25 saker · Søk «{street}»")
+    page.goto(f"{page.url}&sort=submitted")
     page.keyboard.type("jjj")
     for case_id in case_ids[2:12]:
         expect(page.locator(f'[data-previewed="{case_id}"]')).to_be_visible()
@@ -134,7 +134,7 @@ def test_staff_header_is_one_slim_line_with_counts(new_client: NewWindow) -> Non
     window = new_client("operator", viewport={"width": 1280, "height": 900})
     window.log_in(*STAFF["administrator"])
     page = window.page
-    expect(page.locator("[data-menu-count=incidents]")).to_have_text(re.compile(r"\d\+? venter"))
+    expect(page.locator("#menu-count")).to_have_text(re.compile(r"\d\+? venter"))
     heights = "all => all.reduce((sum, each) => sum + each.offsetHeight, 0)"
     assert page.locator("header.top").evaluate_all(heights) <= 48
     assert page.locator("header.top, .watch").evaluate_all(heights) <= 90

@@ -42,14 +42,25 @@ CASE = r"VA-\d{4}-\d{6}"
 WORK_BY_ROLE = {
     "caseworker": CASE,
     "approver": CASE,
-    "auditor": r'<a href="/sporing" aria-current="page"',
-    "administrator": CASE,
-    "archivist": CASE,
+    "auditor": "Ingenting venter på deg",
+    "administrator": "Saker uten saksbehandler",
+    "archivist": "Journalført i dag",
     "zone_operator": r'href="/bestillinger/[0-9a-f]{32}',
     "duty_officer": "Sildrebakken 18",
-    "firm_registrar": "Djupgrøft Maskin AS",
-    "editor": "Vi spyler ledningsnettet i sone nord",
+    "firm_registrar": "Foretak som venter på svar",
+    "editor": "Nyheter som ikke er publisert",
 }
+LISTS = [  # the role, the kind of work, and the route that lists it
+    ("caseworker", "cases", "/cases?my_turn=true"),
+    ("approver", "cases", "/cases?my_turn=true"),
+    ("administrator", "unassigned", "/cases?assignee=none&waiting_on=utility"),
+    ("archivist", "new_entries", "/operator/journal?view=today"),
+    ("archivist", "journal", "/operator/journal?view=follow_up"),
+    ("archivist", "access_requests", "/operator/access-requests"),
+    ("duty_officer", "incidents", "/operator/incidents?open_only=true"),
+    ("firm_registrar", "firms", "/operator/firms?status=waiting"),
+    ("firm_registrar", "qualifications", "/operator/qualifications"),
+]
 PROBLEM = re.compile(r"\[(error|critical) *\]|Traceback")
 LOG_ENTRY_START = re.compile(r"\n(?=\d{4}-\d\d-\d\d)")
 
@@ -120,6 +131,12 @@ def every(visitor: Visitor, path: str) -> list[dict[str, Any]]:
 @pytest.mark.parametrize("role", get_args(StaffRole))
 def test_each_start_page_shows_work(log_in: dict[str, Visitor], role: str) -> None:
     assert re.search(WORK_BY_ROLE[role], page(log_in[role], "/start"))
+
+
+@pytest.mark.parametrize(("role", "kind", "path"), LISTS)
+def test_the_start_page_counts_what_each_list_has(log_in, role, kind, path):
+    shown = re.search(rf'id="liste-{kind}".*?work-count">(\d+)', page(log_in[role], "/i-dag"))
+    assert int(shown[1] if shown else 0) == len(every(log_in[role], path))
 
 
 def test_the_lifeline_knows_who_is_on_call(demo, now):

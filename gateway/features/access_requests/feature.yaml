@@ -1,11 +1,9 @@
 menu:
   - href: /innsyn
     label: access.title
-    position: 90
-    count: access_requests
-    counted_for: [archivist]
-    daily: [archivist]
-    occasional: [caseworker, approver, auditor]
+    group: archive
+    position: 150
+    roles: [archivist, caseworker, approver, auditor]
 chapters:
   - {slug: innsyn, portal: operator, group: cases, position: 40}
 help:

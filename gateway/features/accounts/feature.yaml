@@ -1,18 +1,14 @@
 menu:
-  - href: /sporing
-    label: trail.title
-    position: 110
-    daily: [auditor]
-    occasional: [administrator]
-  - href: /ansatte
-    label: staff.title
-    position: 150
-    daily: [auditor]
   - href: /brukere
     label: users.title
-    position: 160
-    daily: [firm_registrar, administrator]
-    occasional: [auditor]
+    group: registers
+    position: 100
+    roles: [firm_registrar, administrator, auditor]
+  - href: /sporing
+    label: trail.title
+    group: archive
+    position: 170
+    roles: [auditor]
 administration:
   - {href: /ansatte, title: staff.title, lead: administration.staff, group: access, position: 130, roles: [administrator, auditor]}
   - {href: /sporing, title: trail.title, lead: administration.trail, group: access, position: 200, roles: [administrator, auditor]}

@@ -1,11 +1,7 @@
 menu:
   - href: /administrasjon
     label: administration.title
-    position: 220
-    daily: [administrator]
-    occasional: [caseworker, approver, zone_operator, duty_officer, archivist, auditor, firm_registrar, editor]
-    count: problem_reports
-    counted_for: [administrator]
+    position: 210
 administration:
   - {href: /oppsett/klart, title: ready.title, lead: administration.ready, group: portal, position: 10, roles: [administrator]}
   - {href: /kontaktpunkter, title: contacts.title, lead: administration.contacts, group: content, position: 110, roles: [editor, administrator, duty_officer, zone_operator]}

@@ -1,9 +1,9 @@
 menu:
   - href: /arkiv
     label: archive.title
-    position: 100
-    daily: [archivist]
-    occasional: [administrator, auditor]
+    group: archive
+    position: 160
+    roles: [archivist, administrator, auditor]
 help:
   operator:
     /arkiv: dokumenter#arkivet

@@ -1,12 +1,9 @@
 menu:
   - href: /
     label: queue.title
-    position: 40
-    daily: [caseworker, approver, zone_operator, archivist, administrator, auditor]
-    occasional: [duty_officer]
-    covers: [/saker, /fordel, /ubesvarte, /fravar, /brev-til-post, /klager-uten-vedtak]
-    count: cases
-    counted_for: [caseworker, approver]
+    position: 20
+    roles: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]
+    covers: [/saker, /ny-sak, /fordel, /fravar, /brev-til-post]
 chapters:
   - {slug: finne-saker, portal: contractor, group: follow, position: 10}
   - {slug: mangelbrev, portal: contractor, group: follow, position: 20}

@@ -1,10 +1,3 @@
-menu:
-  - href: /dokumentasjon
-    label: documentation.title
-    position: 60
-    daily: [caseworker, approver, zone_operator]
-    count: documentation
-    counted_for: [caseworker, approver, zone_operator]
 chapters:
   - {slug: arbeidet, portal: contractor, group: work, position: 20}
   - {slug: ferdigbrev, portal: contractor, group: work, position: 30}

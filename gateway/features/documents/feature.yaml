@@ -1,11 +1,9 @@
 menu:
   - href: /journal
     label: journals.title
-    position: 80
-    daily: [archivist]
-    occasional: [caseworker, approver, auditor]
-    count: journal
-    counted_for: [archivist]
+    group: archive
+    position: 140
+    roles: [archivist, caseworker, approver, auditor]
 chapters:
   - {slug: vedlegg, portal: contractor, group: apply, position: 20}
   - {slug: dokumenter, portal: operator, group: cases, position: 30}

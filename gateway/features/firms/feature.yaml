@@ -1,12 +1,10 @@
 menu:
   - href: /foretak
     label: firms.title
-    position: 120
-    daily: [firm_registrar, auditor]
-    occasional: [administrator]
+    group: registers
+    position: 90
+    roles: [firm_registrar, administrator, auditor]
     covers: [/kompetanse]
-    count: firms
-    counted_for: [firm_registrar]
 chapters:
   - {slug: foretaket, portal: contractor, group: begin, position: 40}
   - {slug: foretak, portal: operator, group: firms, position: 10}

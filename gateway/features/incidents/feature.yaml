@@ -1,12 +1,10 @@
 menu:
   - href: /hendelser
     label: incidents.title
+    group: field
     position: 30
-    daily: [duty_officer, administrator]
-    occasional: [auditor]
-    covers: [/ny-hendelse, /tavle, /vaktstatistikk]
-    count: incidents
-    counted_for: [duty_officer, administrator]
+    roles: [duty_officer, administrator, auditor]
+    covers: [/ny-hendelse, /tavle]
 administration:
   - {href: /skjermer, title: screens.title, lead: screens.lead, group: access, position: 140, roles: [duty_officer, administrator]}
 urgent: [/hendelser*, /ny-hendelse, /tavle*, /api/v1/operator/incidents*]

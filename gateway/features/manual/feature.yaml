@@ -1,8 +1,9 @@
 menu:
   - href: /hjelpesider
     label: manual_desk.title
-    position: 210
-    daily: [editor]
+    group: content
+    position: 200
+    roles: [editor]
 administration:
   - {href: /hjelpesider, title: manual_desk.title, lead: manual_desk.place, group: content, position: 120, roles: [editor]}
 chapters:

@@ -1,5 +1,5 @@
 administration:
-  - {href: /kartlag, title: layers.title, lead: layers.lead, group: casework, position: 60, roles: [administrator]}
+  - {href: /kartlag, title: layers.title, lead: layers.lead, group: integrations, position: 60, roles: [administrator]}
 chapters:
   - {slug: kartlag, portal: operator, group: running, position: 60}
 help:

@@ -1,5 +1,9 @@
 menu:
-  - {href: /malere, label: meters.title, position: 174, occasional: [caseworker, approver, zone_operator]}
+  - href: /malere
+    label: meters.title
+    group: registers
+    position: 120
+    roles: [caseworker, approver, zone_operator, administrator]
 administration:
   - {href: /malere, title: meters.title, lead: meters.lead, group: fees, position: 125, roles: [administrator]}
 chapters:

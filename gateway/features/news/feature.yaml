@@ -1,8 +1,9 @@
 menu:
   - href: /nyheter
-    label: desk.title
-    position: 190
-    daily: [editor]
+    label: news.title
+    group: content
+    position: 180
+    roles: [editor]
     covers: [/bilder, /vedlegg, /filer]
 chapters:
   - {slug: folge-med, portal: contractor, group: around, position: 20}

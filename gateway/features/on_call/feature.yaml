@@ -1,9 +1,9 @@
 menu:
   - href: /vaktplan
     label: roster.title
-    position: 170
-    daily: [duty_officer]
-    occasional: [administrator]
+    group: field
+    position: 70
+    roles: [duty_officer, administrator]
 chapters:
   - {slug: vaktplan, portal: operator, group: duty, position: 20, module: duty_centre}
 help:

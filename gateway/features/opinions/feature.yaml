@@ -1,10 +1,3 @@
-menu:
-  - href: /uttalelser
-    label: opinions.menu
-    position: 70
-    daily: [caseworker, approver, zone_operator, duty_officer, archivist, administrator]
-    count: opinions
-    counted_for: [caseworker, approver, zone_operator, duty_officer, archivist, administrator]
 administration:
   - {href: /enheter, title: units.title, lead: units.lead, group: casework, position: 90, roles: [administrator]}
 chapters:

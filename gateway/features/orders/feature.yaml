@@ -1,16 +1,14 @@
 menu:
-  - href: /dagens-jobber
-    label: day.title
-    position: 20
-    daily: [zone_operator]
-    occasional: [duty_officer]
   - href: /bestillinger
     label: orders.title
+    group: field
+    position: 40
+    roles: [caseworker, approver, zone_operator, duty_officer, administrator]
+  - href: /dagens-jobber
+    label: day.title
+    group: field
     position: 50
-    daily: [caseworker, approver, zone_operator, duty_officer]
-    occasional: [administrator]
-    count: orders
-    counted_for: [zone_operator, duty_officer]
+    roles: [zone_operator, duty_officer]
 chapters:
   - {slug: bestille, portal: contractor, group: work, position: 10, module: orders}
   - {slug: bestillinger, portal: operator, group: zone, position: 10, module: orders}

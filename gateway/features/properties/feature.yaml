@@ -1,8 +1,9 @@
 menu:
   - href: /eiendommer
     label: property_page.menu
-    position: 130
-    occasional: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]
+    group: registers
+    position: 110
+    roles: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]
 help:
   contractor:
     /eiendommer: finne-saker#alt-pa-en-eiendom

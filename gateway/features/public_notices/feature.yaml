@@ -1,9 +1,9 @@
 menu:
   - href: /driftsmeldinger
     label: public_notices.title
-    position: 180
-    daily: [duty_officer, zone_operator]
-    occasional: [administrator]
+    group: field
+    position: 60
+    roles: [duty_officer, zone_operator, administrator]
 chapters:
   - {slug: driftsmeldinger, portal: operator, group: zone, position: 20}
 help:

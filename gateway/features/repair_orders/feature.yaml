@@ -1,5 +1,10 @@
 menu:
-  - {href: /palegg, label: repair.list, position: 172, occasional: [caseworker, approver, zone_operator, duty_officer], covers: [/nytt-palegg]}
+  - href: /palegg
+    label: repair.list
+    group: field
+    position: 80
+    roles: [caseworker, approver, zone_operator, duty_officer]
+    covers: [/nytt-palegg]
 case_page:
   - {slot: operator_status, template: operator/parts/repair_status.html, position: 10}
   - {slot: operator_status, template: shared/parts/repair_notice.html, position: 11}

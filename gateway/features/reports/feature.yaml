@@ -1,10 +1,9 @@
 menu:
   - href: /rapporter
     label: report.menu
-    position: 140
-    daily: [approver]
-    occasional: [caseworker, zone_operator, duty_officer, archivist, administrator, auditor]
-    covers: [/statistikk]
+    group: registers
+    position: 130
+    roles: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]
 chapters:
   - {slug: rapporter, portal: operator, group: cases, position: 90}
 help:

@@ -1,8 +1,9 @@
 menu:
   - href: /fagdager
     label: seminars.title
-    position: 200
-    daily: [editor]
+    group: content
+    position: 190
+    roles: [editor]
 chapters:
   - {slug: fagdager, portal: contractor, group: around, position: 30, module: seminars}
   - {slug: arrangere-fagdag, portal: operator, group: editor, position: 20, module: seminars}

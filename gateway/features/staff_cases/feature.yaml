@@ -1,5 +1,3 @@
-menu:
-  - {href: /ny-sak, label: register_case.title, position: 171, occasional: [caseworker, approver]}
 chapters:
   - {slug: papirsoknader, portal: operator, group: cases, position: 56, module: staff_cases}
 help:

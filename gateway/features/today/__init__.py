@@ -1,4 +1,1 @@
-"""What waits for a member of staff: the start page's work lists and the main menu's counts.
-
-Imports `administration` and `cases`.
-"""
+"""What waits for a member of staff: their start page, and the count in the main menu."""

@@ -2,7 +2,7 @@ menu:
   - href: /i-dag
     label: today.title
     position: 10
-    daily: [editor, archivist, firm_registrar, administrator]
+    covers: [/dokumentasjon, /uttalelser, /plikter, /mer-tid, /ubesvarte, /klager-uten-vedtak]
 help:
   operator:
     /i-dag: ansatt#startsiden-og-menyen

@@ -33,6 +33,15 @@ def current_rules(work: Work) -> CaseRules:
     )
 
 
+def count_faulty(work: Work) -> int:
+    """Count the enabled rules that a fault prevents from being applied."""
+    session, utility = work.session, work.actor.utility
+    if rules := [each for each in store.list_stored(session, utility) if each.terms.enabled]:
+        setup = store.load_setup(session, utility, work.now)
+        return sum(any(find_faults(each.kind, each.terms, setup)) for each in rules)
+    return 0
+
+
 def rule_views(work: Work, rules: Sequence[CaseRule]) -> list[CaseRuleView]:
     """Build a view of each rule version."""
     setup = store.load_setup(work.session, work.actor.utility, work.now)

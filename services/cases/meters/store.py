@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, delete, func, select, tuple_, update
+from sqlalchemy import ColumnElement, CompoundSelect, delete, func, select, tuple_, update
 from sqlalchemy.orm import Session
 
 from services.cases.contract.types.meters import (
@@ -81,6 +81,11 @@ def list_waiting(session: Session, utility: str) -> WaitingMeterJobs:
         for job, number, place in rows
     ]
     return WaitingMeterJobs(items=items)
+
+
+def select_to_check(utility: str) -> CompoundSelect[str]:
+    jobs = select(MeterJob.case_id).where(MeterJob.utility == utility, MeterJob.is_waiting)
+    return jobs.union_all(register.in_conflict(utility))
 
 
 def add_export(session: Session, utility: str, now: datetime) -> int:

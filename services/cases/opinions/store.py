@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from sqlalchemy import ColumnElement, Select, Text, func, literal, or_, select
+from sqlalchemy import Select, Text, func, literal, or_, select
 from sqlalchemy.orm import Session
 
 from services.cases.contract.readers import OPINION_GIVERS
@@ -61,19 +61,27 @@ def has_unanswered(session: Session, unit: Unit) -> bool:
 
 def list_to_answer(session: Session, actor: Actor) -> list[tuple[Opinion, Case]]:
     """Return the unanswered requests to the actor's units, earliest due date first."""
-    return _list(session, actor, Opinion.unit_id.in_(units_of(actor)))
+    return _list(session, select_to_answer(actor))
+
+
+def select_to_answer(actor: Actor) -> Select[Opinion, Case]:
+    return _unanswered(actor.utility).where(Opinion.unit_id.in_(units_of(actor)))
 
 
 def count_to_answer(session: Session, actor: Actor) -> int:
     """Count the unanswered requests to the actor's units."""
-    waiting = _unanswered(actor.utility).where(Opinion.unit_id.in_(units_of(actor)))
-    return session.scalars(waiting.with_only_columns(func.count())).one()
+    return session.scalars(select_to_answer(actor).with_only_columns(func.count())).one()
 
 
 def list_requested(session: Session, actor: Actor) -> list[tuple[Opinion, Case]]:
     """Return the unanswered requests made by the actor or on the actor's cases."""
+    return _list(session, select_requested(actor))
+
+
+def select_requested(actor: Actor) -> Select[Opinion, Case]:
     asker = Opinion.asked_by.op("->>", return_type=Text())(literal("person_id", Text()))
-    return _list(session, actor, or_(asker == actor.user_id, Case.caseworker_id == actor.user_id))
+    is_own = or_(asker == actor.user_id, Case.caseworker_id == actor.user_id)
+    return _unanswered(actor.utility).where(is_own)
 
 
 def lock_overdue(session: Session, today: date) -> list[tuple[Opinion, Case]]:
@@ -92,7 +100,6 @@ def _unanswered(utility: str) -> Select[Opinion, Case]:
     return select(Opinion, Case).where(*_UNANSWERED, Opinion.utility == utility)
 
 
-def _list(session: Session, actor: Actor, which: ColumnElement[bool]) -> list[tuple[Opinion, Case]]:
-    waiting = _unanswered(actor.utility).where(which)
+def _list(session: Session, waiting: Select[Opinion, Case]) -> list[tuple[Opinion, Case]]:
     rows = session.execute(waiting.order_by(Opinion.due_on, Opinion.id).limit(MAX_LISTED))
     return [(opinion, case) for opinion, case in rows]

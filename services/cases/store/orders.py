@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import UTC, date, datetime
 
-from sqlalchemy import ColumnElement, and_, func, literal_column, null, or_, select, update
+from sqlalchemy import ColumnElement, Select, and_, func, literal_column, null, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.order_errors import OrderNotFound
-from services.cases.domain.order_moves import HOLDS_A_CREW, OPEN
+from services.cases.contract.types.enums import OrderKind
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.order_moves import CONFIRMED, HOLDS_A_CREW, OPEN
 from services.cases.domain.order_times import Booking, Interval
 from services.cases.model import Case, KnownFirm, WorkOrder
 from services.cases.model.orders import ON_SITE, KnownOutage
@@ -36,6 +38,27 @@ def _visible(actor: Actor) -> ColumnElement[bool]:
     if side_of(actor) != "firm":
         return own if side_of(actor) == "staff" else WorkOrder.id.is_(None)
     return and_(own, WorkOrder.case_id.in_(select(Case.id).where(visible(actor))))
+
+
+def select_due(work: Work) -> Select[str, str, OrderKind, str, datetime | None]:
+    """Select the confirmed orders that are unscheduled, or planned for today or earlier."""
+    order, midnight = WorkOrder, end_of_day(local_day(work.now))
+    return (
+        select(order.id, order.number, order.kind, order.place, order.starts_at)
+        .where(_visible(work.actor), order.status.in_((*CONFIRMED, "started")))
+        .where(or_(order.starts_at.is_(None), order.starts_at < midnight))
+        .order_by(order.starts_at.nulls_first(), order.id)
+    )
+
+
+def select_unanswered(work: Work) -> Select[str]:
+    """Select the orders that wait for the zone. A shut-off and its turn-on count as one."""
+    key = func.coalesce(WorkOrder.outage_ids[0].astext, WorkOrder.id)
+    return select(key).where(_visible(work.actor), WorkOrder.status == "sent").distinct()
+
+
+def select_left_off(work: Work) -> Select[str]:
+    return select(WorkOrder.id).where(_visible(work.actor), WorkOrder.water == "left_off")
 
 
 def get(work: Work, order_id: str) -> WorkOrder:

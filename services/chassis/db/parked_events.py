@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, and_, select, update
+from sqlalchemy import ColumnElement, Select, and_, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.db.tables import Inbox
@@ -27,11 +27,13 @@ def _is_parked_at(utility: str) -> ColumnElement[bool]:
     )
 
 
+def select_parked(utility: str) -> Select[Inbox]:
+    return select(Inbox).where(_is_parked_at(utility))
+
+
 def list_of(session: Session, utility: str) -> ParkedEvents:
     """Return the utility's 100 most recently parked events."""
-    rows = session.scalars(
-        select(Inbox).where(_is_parked_at(utility)).order_by(Inbox.parked_at.desc()).limit(100)
-    )
+    rows = session.scalars(select_parked(utility).order_by(Inbox.parked_at.desc()).limit(100))
     return ParkedEvents(
         items=[
             ParkedEvent(

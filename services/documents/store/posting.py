@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import Row, func, select, update
+from sqlalchemy import Row, Select, func, select, update
 from sqlalchemy.orm import Session, load_only
 
 from services.documents.contract.errors import DocumentNotFound
@@ -40,17 +40,19 @@ def list_generated(session: Session, case_ids: Collection[str]) -> Sequence[Docu
     ).all()
 
 
+def select_unposted(utility: str) -> Select[str]:
+    waiting = select(Document.id).filter_by(utility=utility, posting="waiting", replaced_by=None)
+    return waiting.where(Document.state != "rejected")
+
+
+def select_unanswered(utility: str) -> Select[str]:
+    return select(AccessRequest.id).filter_by(utility=utility, answered_at=None)
+
+
 def count_waiting(session: Session, utility: str) -> WaitingDocuments:
-    letters = select(func.count()).where(
-        Document.utility == utility,
-        Document.posting == "waiting",
-        Document.state != "rejected",
-        Document.replaced_by.is_(None),
-    )
-    requests = select(func.count()).where(
-        AccessRequest.utility == utility, AccessRequest.answered_at.is_(None)
-    )
-    counts = session.execute(select(letters.scalar_subquery(), requests.scalar_subquery())).one()
+    lists = select_unposted(utility).subquery(), select_unanswered(utility).subquery()
+    counting = (select(func.count()).select_from(rows).scalar_subquery() for rows in lists)
+    counts = session.execute(select(*counting)).one()
     return WaitingDocuments(letters_to_post=counts[0], access_requests=counts[1])
 
 

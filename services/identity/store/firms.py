@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import false, func, or_, select, tuple_
+from sqlalchemy import Select, false, func, or_, select, tuple_
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -120,12 +120,17 @@ def page(
     limit: int,
 ) -> list[Row]:
     """Return a page of the utility's firms, oldest application first, starting after `after`."""
+    query = select_listed(utility, wanted).order_by(FirmAtUtility.asked_at, FirmAtUtility.firm_id)
+    if after:
+        query = query.where(tuple_(FirmAtUtility.asked_at, FirmAtUtility.firm_id) > tuple_(*after))
+    return [(firm, at) for firm, at in session.execute(query.limit(limit)).all()]
+
+
+def select_listed(utility: str, wanted: Filters) -> Select[Firm, FirmAtUtility]:
     query = (
         select(Firm, FirmAtUtility)
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
         .where(FirmAtUtility.utility == utility)
-        .order_by(FirmAtUtility.asked_at, FirmAtUtility.firm_id)
-        .limit(limit)
     )
     if wanted.status:
         listed = FirmAtUtility.status == wanted.status
@@ -146,9 +151,7 @@ def page(
         query = query.join(RegistryEntry, RegistryEntry.orgnr == Firm.orgnr).where(
             func.jsonb_array_length(RegistryEntry.answer["warnings"]) > 0
         )
-    if after:
-        query = query.where(tuple_(FirmAtUtility.asked_at, FirmAtUtility.firm_id) > tuple_(*after))
-    return [(firm, at) for firm, at in session.execute(query).all()]
+    return query
 
 
 def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | None:

@@ -44,9 +44,13 @@ def get_applicant(session: Session, actor: Actor, today: date) -> Applicant:
     return Applicant(mobile=mobile, certificates=certificates)
 
 
+def select_waiting(utility: str) -> Select[Qualification, FirmAtUtility]:
+    return _with_firm().where(Qualification.utility == utility, Qualification.state == "waiting")
+
+
 def waiting(session: Session, utility: str) -> list[Row]:
     """Return up to 100 qualifications awaiting review, oldest first."""
-    query = _with_firm().where(Qualification.utility == utility, Qualification.state == "waiting")
+    query = select_waiting(utility)
     return _rows(session, query.order_by(Qualification.qualification_id).limit(MAX_ROWS))
 
 

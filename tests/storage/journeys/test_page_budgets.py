@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from typing import get_args
+
 import pytest
 
 from services.chassis import clock
 from services.chassis.transport.unit_of_work import UnitOfWork
+from services.identity.contract.types.enums import StaffRole
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.test_work_api import ordered
 from tests.storage.cases.statements import observed
@@ -73,3 +76,20 @@ def test_each_page_stays_within_its_budget(firm_admin, staff, cost_of):
         if len(operations) > MAX_OPERATIONS or len(statements) > most:
             over[visitor.portal, path] = operations, len(statements)
     assert over == {}
+
+
+def test_the_start_page_stays_within_its_budget_for_all_roles(firm_admin, staff, cost_of):
+    office, administrator = staff("approver"), staff("administrator")
+    busy_case(firm_admin, staff("caseworker"), office)
+    sent_in(firm_admin, "RORM")
+    administrator.post("/operator/case-rules", {"name": "Nord", "to_zone": "nord"})
+    [person] = administrator.get("/operator/staff", params={"q": "Geir"})["items"]
+    administrator.post(
+        f"/operator/staff/{person['person_id']}/roles", {"roles": get_args(StaffRole)}
+    )
+
+    for path in ("/i-dag",):
+        operations, statements = cost_of(office, path)
+        assert "Innhold" in office.page(path)
+        assert len(operations) <= MAX_OPERATIONS, (path, operations)
+        assert len(statements) <= 15, (path, statements)

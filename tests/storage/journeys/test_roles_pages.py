@@ -22,7 +22,7 @@ def test_colleagues_are_notified_of_each_others_actions(new_tab, firm_admin, sta
     case_id = proposed(firm_admin, staff("caseworker"))
     assert "venter på godkjenning" in str(phones.next_to(GEIR, set(), holding=case_id))
     geir, case = new_tab("approver", "/start"), f"/saker/{case_id}"
-    assert "Til godkjenning" in geir.text("#faner [aria-current]")
+    assert "Saker som venter på deg" in geir.text(f"section:has(a[href='{case}'])")
     assert "Forslaget venter på deg" in geir.open(case).text("#status")
     geir.fill("reason", "Mangler hjemmel.", "form[action$='/avvis-forslag']")
     geir.press(within="form[action$='/avvis-forslag']")
@@ -44,7 +44,7 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(new_tab, firm_a
     case_id = proposed(firm_admin, staff("caseworker"))
     question = {"kind": "question", "text": "Kan vi begynne på fredag?"}
     firm_admin.post(f"/cases/{case_id}/messages", question)
-    tab, decision = new_tab("approver", "/start"), "form[action$='/vedtak']"
+    tab, decision = new_tab("approver", "/"), "form[action$='/vedtak']"
     assert "Ubesvart spørsmål" in tab.text(f"#ko tr:has(a[href='/saker/{case_id}'])")
     status = tab.open(f"/saker/{case_id}").text("#status")
     assert "Forslaget venter på deg" in status

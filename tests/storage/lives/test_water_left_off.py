@@ -36,6 +36,7 @@ def test_the_place_is_listed_only_if_the_water_stays_off(life, water, pages):
     closed(life, water)
 
     assert listing(life) == pages
+    assert ("stengt etter en avsluttet hendelse" in life.town.shown("/i-dag")) == bool(pages)
 
 
 def test_turning_it_on_ends_the_listing_also_after_reopening(life):

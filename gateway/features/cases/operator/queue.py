@@ -13,12 +13,10 @@ from gateway.features.cases import bulk_actions
 from gateway.features.cases.bulk_actions import BulkAction
 from gateway.features.cases.case_page_data import documents_by_id
 from gateway.features.cases.listing import Listing, ListingQuery, view_address
-from gateway.features.cases.queue_tabs import APPROVAL, MY_TURN, queue_listing
+from gateway.features.cases.queue_tabs import queue_listing
 from gateway.features.cases.reference_data import reference_data
-from gateway.features.cases.start import start_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
-from gateway.platform.state import gateway_of
 from gateway.ui.case_type import type_of
 from gateway.ui.form_answers import answers_by_step
 from gateway.ui.forms import (
@@ -29,9 +27,8 @@ from gateway.ui.forms import (
     validate,
     with_idempotency_key,
 )
-from gateway.ui.page import fragment, local_path, modules_off, page, redirect
+from gateway.ui.page import fragment, local_path, page, redirect
 from gateway.ui.routes import operator_pages
-from gateway.ui.site_context import SiteContextCache
 from services.cases.contract.operations.pages import LoadQueue
 from services.cases.contract.operations.queue import (
     ChooseQueueColumns,
@@ -40,11 +37,6 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn
-from services.documents.contract.operations.posting import (
-    POSTING_ROLES,
-    CountWaitingDocuments,
-)
-from services.documents.contract.posting import WaitingDocuments
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -65,32 +57,18 @@ class QueueQuery(ListingQuery):
     """Any value selects every row of the page."""
 
 
-@router.get("/start")
-async def show_start(request: Request, caller: Staff) -> Response:
-    """Redirect to the start page for the user's roles after login."""
-    if caller.actor.has("administrator"):
-        site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
-        if site.is_opening:
-            return redirect("/oppsett/klart")
-    return redirect(start_page(caller.actor, modules_off(request, caller)))
-
-
 @router.get("/")
 async def show_queue(
     request: Request, caller: Staff, query: Annotated[QueueQuery, Query()]
 ) -> Response:
-    """Show a filtered tab of the queue. Staff without case access go to their start page."""
+    """Show a filtered tab of the queue. Staff without case access go to the start page."""
     if not caller.actor.has(*STAFF_READERS):
-        return redirect(start_page(caller.actor, modules_off(request, caller)))
+        return redirect("/i-dag")
     listing = queue_listing(caller.actor, query)
     if request.headers.get("hx-target") == PREVIEW_ID:
         part, preview = "operator/queue/preview.html", await _preview(caller, query.se)
         return fragment(request, caller, part, preview=preview, **_addresses(listing))
     values = await _queue_values(request, caller, listing, query)
-    is_start = listing.view.slug == APPROVAL and not request.query_params
-    if is_start and not values["found"].items and caller.actor.has("caseworker"):
-        query = query.model_copy(update={"vis": MY_TURN})
-        values = await _queue_values(request, caller, queue_listing(caller.actor, query), query)
     form = await read_form(request)
     if case_ids := form.all("case_ids"):  # a rejected form: retain the versions that the user saw
         values["selected"] = {case_id: form.text(f"token.{case_id}") for case_id in case_ids}
@@ -154,11 +132,10 @@ async def _queue_values(
     """Return the queue's template context. Only the list itself is required to load."""
     is_filtered = bool(listing.query.chosen.keys() - {"sort"})
     wanted = listing.request(PAGE).model_copy(update={"with_total": is_filtered})
-    content, choices, preview, documents = await asyncio.gather(
+    content, choices, preview = await asyncio.gather(
         caller.call(LoadQueue(wanted=wanted)),
         reference_data(request, caller),
         or_none(_preview(caller, query.se)),
-        or_none(_count_documents(caller)),
     )
     found, counts = content.found, content.counts
     total = found.total if is_filtered else getattr(counts, listing.view.count)
@@ -168,8 +145,6 @@ async def _queue_values(
         "listing": listing,
         "found": found,
         "counts": counts,
-        "to_post": documents.letters_to_post if documents else None,
-        "to_disclose": documents.access_requests if documents else 0,
         "total": total,
         "total_is_capped": has_cap and (total or 0) > MAX_TOTAL,
         "max_total": MAX_TOTAL,
@@ -182,10 +157,6 @@ async def _queue_values(
         "preview": preview,
         "report": None,
     }
-
-
-async def _count_documents(caller: Caller) -> WaitingDocuments | None:
-    return await caller.call(CountWaitingDocuments()) if caller.actor.has(*POSTING_ROLES) else None
 
 
 def _addresses(listing: Listing) -> dict[str, str]:

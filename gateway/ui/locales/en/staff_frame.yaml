@@ -1,4 +1,7 @@
 staff_frame:
-  more: More
+  field: Operations
+  registers: Look up
+  archive: Records
+  content: Content
   duty_phone: Duty phone
   waiting: waiting

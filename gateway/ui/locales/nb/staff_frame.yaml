@@ -1,4 +1,7 @@
 staff_frame:
-  more: Mer
+  field: Drift
+  registers: Oppslag
+  archive: Arkiv
+  content: Innhold
   duty_phone: Vakttelefon
   waiting: venter

@@ -1,4 +1,7 @@
 staff_frame:
-  more: Meir
+  field: Drift
+  registers: Oppslag
+  archive: Arkiv
+  content: Innhald
   duty_phone: Vakttelefon
   waiting: ventar

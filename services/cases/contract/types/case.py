@@ -149,6 +149,12 @@ class CaseRow(Message):
         """Return when the applicant can expect an answer; never a time that has passed."""
         return first_ahead(now, self.estimated_by, self.expected_by)
 
+    @property
+    def queue_due(self) -> datetime | None:
+        """The deadline that staff sort by: the waiting side's, or an earlier deemed grant."""
+        due = {"firm": self.due_at or self.expected_by, "utility": self.expected_by}
+        return min(filter(None, (due.get(self.waiting_on), self.deemed_at)), default=None)
+
 
 class CasePage(Message):
     """One page of a case list; `next` is the cursor of the following page."""

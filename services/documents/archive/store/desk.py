@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, and_, func, or_, select, update
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -41,6 +41,10 @@ def list_needing_attention(
     return _list(
         session, _needs_attention(utility, now), ArchiveEntry.document_id > after, limit=limit
     )
+
+
+def select_unfiled(utility: str, now: datetime) -> Select[str]:
+    return select(ArchiveEntry.document_id).where(_needs_attention(utility, now))
 
 
 def list_for_case(session: Session, case_id: str) -> Sequence[ArchiveHandover]:

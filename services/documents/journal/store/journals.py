@@ -88,9 +88,8 @@ def _has_word(utility: str, word: str) -> ColumnElement[bool]:
     )
 
 
-def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str | None]:
-    """Return a page of entries visible to the actor, and the next cursor. Raises InvalidRequest."""
-    at = Shielding.ends_at if wanted.view == "ending" else Document.sent_at
+def select_entries(work: Work, wanted: ListJournal) -> Select[Document, Shielding, CaseAccess]:
+    """Select the wanted entries that are visible to the actor."""
     holds = and_(Shielding.document_id == Document.id, Shielding.lifted_at.is_(None))
     entries = (
         select(Document, Shielding, CaseAccess)
@@ -104,8 +103,13 @@ def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str 
             *_view_filters(wanted, work.now),
         )
     )
-    if wanted.q:
-        entries = entries.where(matching(wanted.q, work.actor.utility))
+    return entries.where(matching(wanted.q, work.actor.utility)) if wanted.q else entries
+
+
+def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str | None]:
+    """Return a page of entries visible to the actor, and the next cursor. Raises InvalidRequest."""
+    at = Shielding.ends_at if wanted.view == "ending" else Document.sent_at
+    entries = select_entries(work, wanted)
     place, last_read = tuple_(at, Document.id), cursors.read_time(wanted.cursor)
     if wanted.view in {"today", "week", "period"}:
         entries = entries.order_by(at.desc(), Document.id.desc())

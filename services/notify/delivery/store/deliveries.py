@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, fields
 from datetime import datetime, timedelta
 from typing import Any, Literal, Self
 
-from sqlalchemy import func, or_, select, update
+from sqlalchemy import and_, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis import tracing
@@ -111,6 +111,9 @@ FROM json_populate_recordset(NULL::delivery, %(rows)s)
 WHERE NOT EXISTS (SELECT 1 FROM delivery WHERE cause = %(unless_cause)s)
 ON CONFLICT (dedup_key) DO NOTHING RETURNING true
 """
+
+HAS_FAILED = and_(Delivery.state == "failed", Delivery.resent_at.is_(None))
+"""Failed, and not sent again."""
 
 
 def add(
@@ -323,7 +326,7 @@ def list_page(
     """
     query = select(Delivery).where(Delivery.utility == utility)
     if failed:
-        query = query.where(Delivery.state == "failed", Delivery.resent_at.is_(None))
+        query = query.where(HAS_FAILED)
     if before:
         query = query.where(Delivery.id < before)
     return session.scalars(query.order_by(Delivery.id.desc()).limit(limit)).all()

@@ -18,6 +18,7 @@ from services.cases.contract.operations.case_rules import (
 )
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.sent_letters import AcceptSupplement
+from services.cases.contract.operations.waiting_work import GetWaitingWork
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.case_rules import CaseRuleView, RuleRef
 from services.cases.contract.types.deficiencies import Answer, MissingItem
@@ -114,6 +115,7 @@ def test_rule_whose_caseworker_has_left_is_skipped_and_flagged(town: Driver) -> 
     assert case.intake_rules is not None
     assert [each.name for each in case.intake_rules.skipped] == ["Til Sara"]
     assert town.request(ListCaseRules(), CASEWORKER).items[0].faults == ["caseworker_left"]
+    assert town.request(GetWaitingWork(), ADMINISTRATOR).counts["rules"] == 1
     town.request(SwitchCaseRule(rule_id=rule.rule_id, enabled=False), ADMINISTRATOR)
     refusal = town.refused(SwitchCaseRule(rule_id=rule.rule_id, enabled=True), ADMINISTRATOR)
     assert [error.code for error in refusal.errors] == ["caseworker_left"]

@@ -32,6 +32,7 @@ from services.notify.contract.operations.sign_ups import (
     RecordAttendance,
     SignUpForSeminar,
 )
+from services.notify.contract.operations.waiting_work import GetWaitingWork
 from services.notify.contract.types.seminars import OwnFeedback
 from services.notify.delivery.store import deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
@@ -286,6 +287,7 @@ def test_questions_and_feedback_are_followed_up_until_each_is_settled(
     assert seen.feedback == feedback
     assert known.refused(GiveFeedback(slug=held, feedback=feedback), firm("ny")) == "SeminarNotHeld"
     question, output = known.request(ListRemarks(slug=held), EDITOR).items
+    assert known.request(GetWaitingWork(), EDITOR).counts["remarks"] == 2
     assert [(each.useful, each.text) for each in (question, output)] == [
         (None, "Hva med vannmålere?"),
         (4, "Mer om sluttdokumentasjon."),
@@ -302,6 +304,7 @@ def test_questions_and_feedback_are_followed_up_until_each_is_settled(
     assert known.refused(answer, EDITOR) == "RemarkNotFound"
     known.request(AnswerRemark(slug=held, remark_id=output.remark_id), EDITOR)
     assert subjects(known) == [("nora@muffe.example", "Svar fra oss: Fagdag på Kaien")]
+    assert known.request(GetWaitingWork(), EDITOR).counts["remarks"] == 0
     left = known.request(ListRemarks(slug=held), EDITOR).items
     assert all(each.settled_by for each in left)
     (shown,) = known.request(GetSeminar(utility=UTILITY, slug=held)).answers

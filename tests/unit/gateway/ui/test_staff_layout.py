@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-import re
+from collections import Counter
+from itertools import combinations
 from typing import get_args
 
 import pytest
+from bs4 import BeautifulSoup
 from httpx import AsyncClient
 
-from gateway.ui.navigation import ENTRIES, MAX_IN_BAR, menu_for
+from gateway.ui.navigation import ADMINISTRATION, menu_for
 from services.chassis.messages import Actor
 from services.identity.contract.types.enums import StaffRole
 from tests.unit.gateway.bus import Bus
@@ -27,29 +29,31 @@ async def page_for(client: AsyncClient, bus: Bus, *roles: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("role", "wanted", "unwanted"),
+    ("roles", "bar"),
     [
-        ("caseworker", {"/", "/dokumentasjon"}, {"/nyheter", "/administrasjon"}),
-        ("zone_operator", {"/dagens-jobber", "/bestillinger"}, {"/nyheter", "/administrasjon"}),
-        ("duty_officer", {"/hendelser", "/vaktplan"}, {"/nyheter", "/administrasjon"}),
-        ("archivist", {"/i-dag", "/journal"}, {"/nyheter", "/administrasjon"}),
-        ("auditor", {"/sporing", "/ansatte"}, {"/nyheter", "/administrasjon"}),
-        ("editor", {"/nyheter", "/fagdager"}, {"/", "/administrasjon"}),
-        ("administrator", {"/i-dag", "/administrasjon"}, {"/nyheter"}),
+        ("editor", "I dag, Nyheter, Fagdager, Hjelpesider, Administrasjon"),
+        ("firm_registrar", "I dag, Foretak, Brukere, Administrasjon"),
+        ("caseworker", "I dag, Saker, Drift, Oppslag, Arkiv, Administrasjon"),
+        ("duty_officer", "I dag, Saker, Drift, Oppslag, Administrasjon"),
+        (
+            " ".join(get_args(StaffRole)),
+            "I dag, Saker, Drift, Oppslag, Arkiv, Innhold, Administrasjon",
+        ),
     ],
 )
-async def test_menu_bar_shows_the_roles_daily_pages(
-    staff_client: AsyncClient, bus: Bus, role: str, wanted: set[str], unwanted: set[str]
-) -> None:
-    menu = (await page_for(staff_client, bus, role)).partition('<nav class="nav"')[2]
-    bar = set(re.findall(r'href="(.*?)"', re.split("<details|</nav>", menu)[0]))
-    assert (wanted - bar, unwanted & bar) == (set(), set())
+async def test_the_menu_is_grouped_by_task_if_it_does_not_fit(staff_client, bus, roles, bar):
+    page = BeautifulSoup(await page_for(staff_client, bus, *roles.split()), "html.parser")
+    entries = page.select(".nav > ul > li > a, .nav summary")
+
+    assert ", ".join(next(each.stripped_strings) for each in entries) == bar
 
 
-def test_entries_that_do_not_fit_go_under_more() -> None:
-    menu = menu_for(staff(*get_args(StaffRole)), "/")
-    assert len(menu.bar) == MAX_IN_BAR
-    assert {*menu.bar, *menu.more} == {*ENTRIES}
+def test_no_menu_has_more_than_seven_entries_for_any_roles():
+    roles = get_args(StaffRole)
+    for own in (each for size in range(len(roles)) for each in combinations(roles, size + 1)):
+        bar = menu_for(staff(*own), "/").bar
+        assert max(len(bar), *map(len, bar.values())) <= 7, own
+    assert max(Counter(each.group for each in ADMINISTRATION).values()) <= 7
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,4 @@
 queue:
-  firms_waiting: "Firms that are waiting:"
   next: Next case
   title: Cases
   search: Search by case number, firm, client, address or text
@@ -7,8 +6,6 @@ queue:
   view:
     aktive: With the utility
     mine: Assigned to me
-    ufordelte: Unassigned
-    godkjenning: For approval
     hos-foretak: With the applicant
     alle: All
 firms:

@@ -1,7 +1,6 @@
 queue:
   view:
     min-tur: Waiting for me
-  work_lists: Work lists
   filters: Filters
   any:
     type: All case types
@@ -13,6 +12,7 @@ queue:
   total:
     one: 1 case
     other: "{count} cases"
+  matching: Search “{q}”
   total_over: More than {number} cases
   columns: Columns
   save_columns: Save columns

@@ -1,5 +1,4 @@
 queue:
-  firms_waiting: "Foretak som venter:"
   next: Neste sak
   title: Saker
   search: Søk på saksnummer, foretak, tiltakshaver, adresse eller tekst
@@ -7,8 +6,6 @@ queue:
   view:
     aktive: Hos vannverket
     mine: Tildelt meg
-    ufordelte: Uten saksbehandler
-    godkjenning: Til godkjenning
     hos-foretak: Hos søkeren
     alle: Alle
 firms:

@@ -1,7 +1,6 @@
 queue:
   view:
     min-tur: Venter på meg
-  work_lists: Arbeidslister
   filters: Filtre
   any:
     type: Alle sakstyper
@@ -13,6 +12,7 @@ queue:
   total:
     one: Én sak
     other: "{count} saker"
+  matching: Søk «{q}»
   total_over: Over {number} saker
   columns: Kolonner
   save_columns: Lagre kolonnene

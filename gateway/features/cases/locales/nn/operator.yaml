@@ -1,5 +1,4 @@
 queue:
-  firms_waiting: "Føretak som ventar:"
   next: Neste sak
   title: Saker
   search: Søk på saksnummer, føretak, tiltakshavar, adresse eller tekst
@@ -7,8 +6,6 @@ queue:
   view:
     aktive: Hos vassverket
     mine: Tildelt meg
-    ufordelte: Utan saksbehandlar
-    godkjenning: Til godkjenning
     hos-foretak: Hos søkjaren
     alle: Alle
 firms:

@@ -1,7 +1,6 @@
 queue:
   view:
     min-tur: Ventar på meg
-  work_lists: Arbeidslister
   filters: Filter
   any:
     type: Alle sakstypar
@@ -13,6 +12,7 @@ queue:
   total:
     one: Éi sak
     other: "{count} saker"
+  matching: Søk «{q}»
   total_over: Over {number} saker
   columns: Kolonnar
   save_columns: Lagre kolonnane

@@ -1,6 +1,5 @@
 opinions:
   title: Internal opinions
-  menu: Opinions
   internal: The applicant sees neither questions nor answers.
   deadline_runs: The processing time keeps running while you wait.
   ask: Ask another unit for an opinion

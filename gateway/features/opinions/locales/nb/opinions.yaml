@@ -1,6 +1,5 @@
 opinions:
   title: Interne uttalelser
-  menu: Uttalelser
   internal: Søkeren ser verken spørsmål eller svar.
   deadline_runs: Saksbehandlingstiden løper mens du venter.
   ask: Be en annen enhet om uttalelse

@@ -1,6 +1,5 @@
 opinions:
   title: Interne uttalar
-  menu: Uttalar
   internal: Søkjaren ser korkje spørsmål eller svar.
   deadline_runs: Saksbehandlingstida går medan du ventar.
   ask: Be ei anna eining om uttale

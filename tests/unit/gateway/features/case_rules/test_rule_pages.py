@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
 from services.cases.contract.operations.case_rules import (
     AddCaseRule,
-    ListCaseRules,
     ListCaseRuleVersions,
 )
-from services.cases.contract.types.case_rules import CaseRules, CaseRuleVersions, CaseRuleView
+from services.cases.contract.types.case_rules import CaseRuleVersions, CaseRuleView
 from services.chassis import clock
 
 pytestmark = pytest.mark.anyio
@@ -50,10 +47,3 @@ async def test_a_question_without_a_chosen_answer_is_no_condition(as_staff, bus)
     }
     await as_staff.post("/regler/ny?code=RORM", data=form)
     assert bus.of(AddCaseRule)[0].request.answers == {"work": ["new"]}
-
-
-async def test_a_faulty_rule_is_a_task_only_while_it_is_enabled(as_staff, bus):
-    bus.answer(
-        ListCaseRules, CaseRules.model_construct(items=[rule("on"), rule("off", enabled=False)])
-    )
-    assert re.findall(r'href="/regler/(\w+)"', (await as_staff.get("/i-dag")).text) == ["on"]

@@ -42,8 +42,7 @@ def log_in(bus: Bus, *roles: str, **case: Any) -> None:
     ("roles", "expected"),
     [
         (("caseworker",), {"my_turn": True}),
-        (("caseworker", "approver"), {"status": ["awaiting_approval"]}),
-        (("approver",), {"status": ["awaiting_approval"]}),
+        (("approver",), {"my_turn": True}),
         (("auditor",), {"waiting_on": "utility"}),
     ],
 )
@@ -56,22 +55,13 @@ async def test_each_role_starts_on_its_own_work(
     assert ('name="case_ids"' in page) == (roles != ("auditor",))
 
 
-async def test_one_who_also_handles_cases_does_not_start_on_an_empty_list_of_proposals(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
-    log_in(bus, "caseworker", "approver")
-    bus.answer(ListCases, CasePage(items=[]))
-    page = (await staff_client.get("/", headers=SIGNED)).text
-    assert 'href="?vis=min-tur" aria-current="page"' in page
-
-
 async def test_page_shows_counts_the_total_and_a_returned_proposal(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     log_in(bus, "caseworker", proposal_returned=True)
-    bus.answer(GetQueueCounts, QueueCounts(my_turn=12, all=1001, overdue_duties=34))
+    bus.answer(GetQueueCounts, QueueCounts(my_turn=12, all=1001))
     page = (await staff_client.get("/", headers=SIGNED)).text
-    for shown in (">12</span>", ">1000+</span>", ">34</span>", "12 saker", "Forslag sendt tilbake"):
+    for shown in (">12</span>", ">1000+</span>", "12 saker", "Forslag sendt tilbake"):
         assert shown in page
     assert "7 saker" in (await staff_client.get("/?firm=rør", headers=SIGNED)).text
     filtered = bus.of(ListCases)[-1].request
@@ -184,18 +174,22 @@ async def test_preview_offers_the_enabled_action_for_the_version_shown(
 
 
 @pytest.mark.parametrize(
-    ("roles", "path", "cases"),
+    ("role", "tab", "wanted"),
     [
-        (("caseworker", "approver"), "/", 1),
-        (("caseworker", "approver"), "/?vis=godkjenning", 0),
-        (("approver",), "/", 0),
+        ("approver", "godkjenning", {"waiting_on": "utility", "status": ["awaiting_approval"]}),
+        ("caseworker", "ufordelte", {"waiting_on": "utility", "assignee": "none"}),
+        ("caseworker", "fordeling", {"waiting_on": "utility", "zone": "fordeling"}),
     ],
 )
-async def test_an_approver_otherwise_stays_on_the_proposals(staff_client, bus, roles, path, cases):
-    log_in(bus, *roles)
-    bus.answer(ListCases, CasePage(items=[show_case(bus)] * cases))
-    await staff_client.get(path, headers=SIGNED)
-    assert [each.request.status for each in bus.of(ListCases)] == [["awaiting_approval"]]
+async def test_an_address_selects_its_cases_on_one_of_five_tabs(
+    staff_client, bus, role, tab, wanted
+):
+    log_in(bus, role)
+    page = (await staff_client.get(f"/?vis={tab}", headers=SIGNED)).text
+
+    [asked] = bus.of(ListCases)
+    assert {name: getattr(asked.request, name) for name in wanted} == wanted
+    assert 3 <= page.count('id="fane-') <= 5
 
 
 async def test_the_preview_stays_on_a_case_that_was_only_taken(staff_client, bus):

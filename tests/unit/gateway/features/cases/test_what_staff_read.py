@@ -37,20 +37,6 @@ SIGNED = by_cookie("staff")
 CHANGED = "Se hva som er endret"
 
 
-async def test_a_search_from_any_tab_looks_in_all_cases(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
-    bus.open_session("staff", SIGRID, "operator")
-    bus.answer(ListCases, CasePage(items=[]))
-    page = (await staff_client.get("/?vis=mine", headers=SIGNED)).text
-    search = page[page.index('role="search"') :].partition("</form>")[0]
-    requested = dict(re.findall(r'<input type="hidden" name="(\w+)" value="(\w+)"', search))
-    await staff_client.get("/", params={**requested, "q": "300"}, headers=SIGNED)
-    in_tab, searched = (each.request for each in bus.of(ListCases))
-    assert (in_tab.assignee, in_tab.waiting_on) == ("me", "somebody")
-    assert searched == ListCases(q="300", sort=searched.sort, limit=searched.limit, with_total=True)
-
-
 async def test_full_case_number_is_searched_in_all_cases(
     staff_client: AsyncClient, bus: Bus
 ) -> None:

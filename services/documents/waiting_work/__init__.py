@@ -1,0 +1,1 @@
+"""The work that waits for staff, for their start page and menu."""

@@ -18,13 +18,14 @@ from tests.support import seeded
 
 
 def find_in_queue(page: Page, address: str) -> None:
-    """Go to the queue, search for an address and move to its row."""
+    """Go to the queue, filter it by an address and move to its row."""
     press_by_keyboard(page.locator(".nav a[href='/']"), "Enter")
     page.wait_for_url(lambda url: url.endswith("/"))
-    page.keyboard.press("/")
+    press_by_keyboard(page.locator("#filtre > summary"), "Enter")
+    page.keyboard.press("Tab")
     page.keyboard.type(address)
     page.keyboard.press("Enter")
-    page.wait_for_url(f"**q={address}")
+    page.wait_for_url(f"**q={address}&*")
     page.keyboard.press("j")
 
 

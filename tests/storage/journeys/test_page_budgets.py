@@ -78,17 +78,24 @@ def test_each_page_stays_within_its_budget(firm_admin, staff, cost_of):
     assert over == {}
 
 
-def test_the_start_page_stays_within_its_budget_for_all_roles(firm_admin, staff, cost_of):
+def test_the_start_page_and_the_search_stay_within_the_budget_for_all_roles(
+    firm_admin, staff, cost_of
+):
     office, administrator = staff("approver"), staff("administrator")
     busy_case(firm_admin, staff("caseworker"), office)
     sent_in(firm_admin, "RORM")
-    administrator.post("/operator/case-rules", {"name": "Nord", "to_zone": "nord"})
+    administrator.post(
+        "/operator/case-rules", {"kind": "routing", "name": "Nord", "to_zone": "nord"}
+    )
     [person] = administrator.get("/operator/staff", params={"q": "Geir"})["items"]
     administrator.post(
         f"/operator/staff/{person['person_id']}/roles", {"roles": get_args(StaffRole)}
     )
 
-    for path in ("/i-dag",):
+    for path in (
+        "/i-dag",
+        *(f"/sok?q={q}" for q in ("storgata", "900+00+001", "2027/4716", "164/1")),
+    ):
         operations, statements = cost_of(office, path)
         assert "Innhold" in office.page(path)
         assert len(operations) <= MAX_OPERATIONS, (path, operations)

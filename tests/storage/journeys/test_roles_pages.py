@@ -80,7 +80,7 @@ def test_editor_unpublishes_a_news_article(new_tab, staff):
 
 
 def test_the_overdue_list_and_the_counts_can_be_read(new_tab):
-    leader = new_tab("approver", "/")
-    assert leader.follow(within="main a[href='/ubesvarte']").text("h1") == "Ubesvarte mangelbrev"
+    leader = new_tab("approver", "/ubesvarte")
+    assert leader.text("h1") == "Ubesvarte mangelbrev"
     assert "Vi ba om mer i" in leader.open("/statistikk").text()
     assert leader.open("/statistikk?since=2026-02-31&until=x", status=422).all("[role=alert]")

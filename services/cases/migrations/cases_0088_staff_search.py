@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "cases_0087"
-down_revision = "cases_0086"
+revision = "cases_0088"
+down_revision = "cases_0087"
 branch_labels = None
 depends_on = None
 

@@ -108,8 +108,12 @@ def _services(bus: Bus) -> None:
     bus.open_session("sigrid", SIGRID, "operator")
     bus.answer(GetCaseReport, REPORT)
     bus.answer(SummariseIncidents, INCIDENTS)
-    none = {"training": False, "cases_received": 4, "cases_asked": 0, "items": []}
-    counted = DeficiencyStatistics(since=REPORT.since, until=REPORT.until, **none)
+    item = {"type": "FORH", "type_title": NAME, "step": "", "code": "fee", "reason": "illegible"}
+    counted = DeficiencyStatistics.model_validate(
+        {"since": REPORT.since, "until": REPORT.until, "training": False}
+        | {"cases_received": 4, "cases_asked": 2, "items": [item | {"items": 3, "cases": 2}]}
+    )
+    bus.answer(GetCaseType, ServiceUnavailable("cases"))
     bus.answer(GetDeficiencyStatistics, counted)
 
 
@@ -182,6 +186,15 @@ async def test_time_without_water_is_shown_also_without_access_to_the_log(
     assert re.search(r"<td>\s*187\s*</td>", page)
     assert ("incident-log.csv" in page) == has_log
     assert not bus.of(GetDeficiencyStatistics)
+
+
+async def test_deficiencies_are_counted_for_the_pages_period(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    page = (await staff_client.get("/rapporter?vis=mangler", headers=STAFF)).text
+    assert all(text in page for text in ("i 2 av 4 saker", "Hele saken", "Gebyr", "Uleselig"))
+    [requested] = bus.of(GetDeficiencyStatistics)
+    assert (requested.request.since, requested.request.until) == (REPORT.since, REPORT.until)
 
 
 async def test_csv_has_a_row_for_each_group(staff_client: AsyncClient) -> None:

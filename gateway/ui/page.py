@@ -29,11 +29,11 @@ SEE_OTHER = 303
 HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
 """The default redirect target after login, for each portal."""
 FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
-    "contractor": ("/saker",),
+    "contractor": (),
     "operator": ("/", "/dagens-jobber", "/hendelser", "/i-dag", "/sporing"),
 }
 """The landing pages after login, on which new users are offered the introduction."""
-WORK_FIRST = ("/hendelser", "/dagens-jobber", "/saker")
+WORK_FIRST = ("/hendelser", "/dagens-jobber")
 """Pages that show the introduction at the bottom, so that urgent items stay on top."""
 SECRET_PARAMETERS = ("secret", "token", "registration_id")
 """Names of path parameters that grant access, and so must be masked in problem reports."""

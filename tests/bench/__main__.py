@@ -14,6 +14,7 @@ from tests.bench import (
     bulk_mail,
     cost,
     files,
+    firm_start,
     growing,
     legacy_import,
     logins,
@@ -43,6 +44,7 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
 NAMES = (
     "surveys",
     "cost",
+    "firm-start",
     "statements",
     *ON_A_SYSTEM,
     *growing.MEASURED,
@@ -75,6 +77,8 @@ def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
         yield "surveys", surveys.measure()
     if "cost" in wanted:
         yield "cost", cost.measure()
+    if "firm-start" in wanted:
+        yield "firm-start", firm_start.measure()
     if "statements" in wanted:
         yield "statements", statements.measure()
     for name, measure in ON_A_SYSTEM.items():

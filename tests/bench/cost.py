@@ -73,7 +73,7 @@ def drain(testbed: Description) -> None:
     raise TimeoutError("the background work")
 
 
-def _idle(testbed: Description) -> Cost:
+def idle_cost(testbed: Description) -> Cost:
     """Return each process's CPU milliseconds per idle second."""
     before = by_process(testbed)
     time.sleep(IDLE_SECONDS)
@@ -82,7 +82,7 @@ def _idle(testbed: Description) -> Cost:
     }
 
 
-def _round(workload: Workload, firm: Firm, idle: Cost) -> Cost:
+def round_cost(workload: Workload, firm: Firm, idle: Cost) -> Cost:
     """Return the CPU time per unit of work, less the idle consumption."""
     before, started = by_process(firm.testbed), time.perf_counter()
     workload.run(firm)
@@ -94,18 +94,18 @@ def _round(workload: Workload, firm: Firm, idle: Cost) -> Cost:
     }
 
 
-def _total(cost: Cost) -> float:
+def total(cost: Cost) -> float:
     return sum(used for name, used in cost.items() if name != STAND_INS)
 
 
 def _compare(workload: Workload, firms: dict[str, Firm], idle: dict[str, Cost]) -> Result:
     """Measure both versions in alternation, after one round of warm-up."""
     turns = [
-        {name: _round(workload, firm, idle[name]) for name, firm in firms.items()}
+        {name: round_cost(workload, firm, idle[name]) for name, firm in firms.items()}
         for _ in range(ROUNDS + 1)
     ][1:]
-    shares = [_total(turn["ours"]) / _total(turn["reference"]) for turn in turns]
-    ours, reference = (statistics.median(_total(turn[name]) for turn in turns) for name in firms)
+    shares = [total(turn["ours"]) / total(turn["reference"]) for turn in turns]
+    ours, reference = (statistics.median(total(turn[name]) for turn in turns) for name in firms)
     series = defaultdict(list)
     for turn in turns:
         for name, cost in turn.items():
@@ -141,7 +141,7 @@ def _compare_pages(firms: dict[str, Firm], idle: dict[str, Cost]) -> Result:
             process: (run.processor_ms[process] - used * BROWSING_SECONDS) / len(run.all_latencies)
             for process, used in idle[name].items()
         }
-    ours, reference = map(_total, costs.values())
+    ours, reference = map(total, costs.values())
     return Result(
         "processor time of a page with its live stream",
         f"<= {PAGE_SHARE:.0%} of the reference",
@@ -157,7 +157,7 @@ def _compare_pages(firms: dict[str, Firm], idle: dict[str, Cost]) -> Result:
 
 
 def _idle_result(idle: dict[str, Cost]) -> Result:
-    cores = {name: _total(cost) / 1000 for name, cost in idle.items()}
+    cores = {name: total(cost) / 1000 for name, cost in idle.items()}
     return Result(
         "processor time of the idle portal",
         f"<= {IDLE_SHARE:.0%} of a core",
@@ -175,7 +175,7 @@ def measure() -> list[Result]:
         for firm in firms.values():
             start_archiving(firm.testbed)
             drain(firm.testbed)
-        idle = {name: _idle(firm.testbed) for name, firm in firms.items()}
+        idle = {name: idle_cost(firm.testbed) for name, firm in firms.items()}
         return [
             *(_compare(workload, firms, idle) for workload in WORKLOADS),
             _compare_pages(firms, idle),

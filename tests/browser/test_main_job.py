@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
-from tests.browser import notice
+from deploy.local.description import Description
+from tests.browser import notice, sanitary_job
 from tests.browser.conftest import NewWindow, Window
+from tests.browser.test_fees import set_price
+from tests.journeys.accounts import approved_rival
+from tests.journeys.cases import decided
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
+from tests.journeys.visitor import Visitor
 
 
 def test_from_draft_to_decision(new_client: NewWindow, inputs: dict[str, Path]) -> None:
@@ -36,6 +42,47 @@ def test_from_draft_to_decision(new_client: NewWindow, inputs: dict[str, Path]) 
     with firm.page.expect_download() as download:
         letter.first.click()
     assert Path(download.value.path()).read_bytes().startswith(b"%PDF-")
+
+
+def test_a_new_firms_sanitary_job_is_short_on_a_phone(
+    new_client: NewWindow, testbed: Description, phones: Phones, inputs: dict[str, Path]
+) -> None:
+    with Visitor(testbed, "operator") as administrator:
+        administrator.log_in(*STAFF["administrator"])
+        for item in ("order:shut_off", "order:turn_on", "wasted_trip"):
+            set_price(administrator, item, 160_000)
+    account = approved_rival(testbed, phones)
+    firm = new_client(viewport={"width": 390, "height": 844})
+    firm.log_in(account.email, account.mobile)
+    page, taps = firm.page, sanitary_job.Taps(firm)
+    with Visitor(testbed, "operator") as caseworker, Visitor(testbed, "operator") as approver:
+        caseworker.log_in(*STAFF["caseworker"])
+        approver.log_in(*STAFF["approver"])
+        case_id = sanitary_job.apply(taps, inputs)
+        sanitary_job.answer_letter(taps, caseworker, case_id, inputs)
+        decided(caseworker, approver, case_id, "approved")
+        taps.press("Bestill stenging")
+        expect(page.locator("main")).to_contain_text("avbestille gratis til kl. 12:00")
+        assert height_of(page) <= 1800
+        sanitary_job.order_shut_off(taps)
+        sanitary_job.carry_out_orders(testbed, case_id)
+        sanitary_job.build_and_report(taps, case_id, inputs)
+        sanitary_job.close(caseworker, case_id)
+    assert len(taps.made) <= 40, taps.made
+
+    expect(page.locator("#status [data-letter=completion]")).to_be_visible()
+    page.reload()
+    current = page.locator("#dokumenter li:visible")
+    expect(current.filter(has_text="Vedtak")).to_have_count(1)
+    expect(current.filter(has_text=re.compile("Bestilling|Kvittering|Mangelbrev"))).to_have_count(0)
+    assert height_of(page) <= 3000
+    firm.unfold("Saksgang")
+    expect(page.locator("#tidslinje li:visible")).to_have_count(5)
+    expect(page.locator("#tidslinje")).not_to_contain_text("Brev lagt i saken")
+
+
+def height_of(page: Page) -> int:
+    return int(page.evaluate("document.documentElement.scrollHeight"))
 
 
 def test_page_loads_only_a_few_files(new_client: NewWindow) -> None:

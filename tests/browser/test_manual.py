@@ -24,6 +24,7 @@ def test_new_user_completes_the_introduction_once_by_keyboard(
     somebody = new_client(viewport=SIZES[0])
     page = somebody.page
     somebody.log_in_anew(account.email, account.mobile)
+    somebody.open("/velkommen")
     step = page.locator("#introduksjon")
     expect(step).to_contain_text("Steg 1 av 3")
     look(page, "introduction-390")

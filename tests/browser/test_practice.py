@@ -24,8 +24,7 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
 ) -> None:
     ada = new_client(viewport=PHONE)
     page = ada.page
-    ada.log_in(*FIRM_ADMIN)
-    page.locator("main").get_by_role("link", name="Øv deg i Øvingsvann").click()
+    ada.log_in(*FIRM_ADMIN, at="/oving")
     firm = Window(page, f"http://ovingsvann.localhost:{testbed.port}", testbed)
     expect(page).to_have_url(f"{firm.url}/oving")
     expect(page.locator(".practice")).to_contain_text("ØVELSE")

@@ -128,8 +128,9 @@ def order_shut_off(firm: Window, trench: Trench) -> tuple[str, date]:
     firm.log_in(*FIRM_ADMIN, at=f"/saker/{trench.case_id}/bestill?type=shut_off")
     window = page.locator("[name=window]:enabled").first
     window.check(force=True)
-    day = date.fromisoformat(window.input_value().partition("T")[0])
+    day = date.fromisoformat(page.input_value("[name=day]"))
     page.fill("[name=affected]", "Grøftebråtet 1 til 4")
+    firm.reveal("[name=radius_metres]")
     page.select_option("[name=radius_metres]", "200")
     page.fill("[name=on_site]", f"{FOREMAN} {FOREMANS_PHONE}")
     look(page, "shut-off-form")

@@ -50,8 +50,7 @@ def test_start_list_and_search_show_their_first_result_without_scrolling(
     phone.log_in(firm.email, firm.mobile)
     page, first = phone.page, phone.page.locator("main a.cover").first
     expect(page.locator("h1")).to_have_text("I dag")
-    expect(page.locator("#introduksjon")).to_be_attached()
-    expect(page.locator(".usual-types a")).to_have_count(3)
+    expect(page.locator(".usual-types .ds-button")).to_have_count(3)
     on_first_screen(page.locator(".usual-types a[data-offline]"))
     expect(first).to_contain_text("Kari Kundesen, Ordre 4471")
     on_first_screen(first)
@@ -62,8 +61,11 @@ def test_start_list_and_search_show_their_first_result_without_scrolling(
 
     phone.open("/saker?vis=alle")
     expect(page.locator("#saksliste li")).to_have_count(25)
+    expect(page.locator(".column-heads")).to_contain_text("40 saker")
+    expect(page.get_by_role("link", name="Utkast 38")).to_be_visible()
     on_first_screen(first)
     page.click(".filtering > summary")
+    page.get_by_label("Kontaktperson").select_option(index=1)
     page.get_by_label("Montør").select_option("Mons Muffe")
     phone.press("Vis")
     expect(page.locator("#saksliste li")).to_have_text([re.compile("Montør: Mons Muffe")])

@@ -43,10 +43,10 @@ def test_a_plumber_orders_documents_and_is_done(
     on_again = firm.page.locator("[name=window_on]")
     times = on_again.locator("option")
     offered = times.count()
-    latest = firm.page.locator("[name=window]:enabled:visible").last
-    latest.check()
+    day = firm.page.locator("[name=day]")
+    day.select_option(index=3)
     expect(times).not_to_have_count(offered)
-    assert str(times.nth(1).get_attribute("value")) >= latest.input_value()
+    assert str(times.nth(1).get_attribute("value")) >= day.input_value()
     on_again.select_option(times.last.get_attribute("value"))
     order_first_free(firm.page)
     expect(firm.page.get_by_role("heading", level=1)).to_contain_text("Stenge vann")

@@ -16,25 +16,24 @@ from services.chassis import clock
 from services.chassis.norway import Day
 
 router = contractor_pages()
+COMING_DAYS = 28
 
 
 @router.get("/kalender")
 async def show_week(
     request: Request, caller: Contractor, uke: Annotated[Day | None, Query()] = None
 ) -> Response:
-    """Show seven days from today, or the week containing the date `uke`.
-
-    Weekend days appear only if they have entries.
-    """
+    """Show the coming days that have entries, or the week containing the date `uke`."""
     week, today = Week.of(uke), clock.today()
-    dates = week.days if uke else [today + timedelta(days=count) for count in range(7)]
+    dates = week.days if uke else [today + timedelta(days=count) for count in range(COMING_DAYS)]
     found = await caller.call(GetCalendar(from_=dates[0], to=dates[-1]))
+    days = by_day(dates, without_cancelled(found.items))
     return await page(
         request,
         caller,
         "contractor/calendar.html",
         week=week,
-        days=by_day(dates, without_cancelled(found.items)),
+        days=[(day, entries) for day, entries in days if entries or uke],
         today=today,
         from_today=uke is None,
     )

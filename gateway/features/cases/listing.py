@@ -16,7 +16,7 @@ from services.cases.contract.types.overview import CaseFilters
 
 FILTERS = (
     "status", "type", "waiting_on", "zone", "assignee", "firm", "my_turn", "due", "urgent", "sort",
-    "task", "fitter", "news", "figure", "since", "until",
+    "task", "fitter", "contact", "news", "figure", "since", "until",
 )  # fmt: skip
 ALL_CASES_TAB = "alle"
 """The slug of the unfiltered tab, which both portals have."""
@@ -29,7 +29,7 @@ class View:
     slug: str
     asked: dict[str, Any]
     count: str = ""
-    """For a tab of the staff queue, the field of `QueueCounts` that counts its cases."""
+    """The name of the count of its cases: a field of `QueueCounts` for staff, else `Overview`."""
 
 
 class ListingQuery(BaseModel):
@@ -50,6 +50,7 @@ class ListingQuery(BaseModel):
     urgent: str = Field(default="", max_length=5)
     task: list[str] = Field(default=[], max_length=10)
     fitter: str = Field(default="", max_length=120)
+    contact: str = Field(default="", max_length=100)
     news: str = Field(default="", max_length=5)
     figure: str = Field(default="", max_length=20)
     since: str = Field(default="", max_length=10)

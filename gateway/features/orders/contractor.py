@@ -112,18 +112,24 @@ async def place_order(
         PlaceOrder,
         case_id=case_id,
         kind=kind,
-        wanted=_wanted(form, "window"),
+        wanted=_chosen_time(form),
         urgent=form.text("urgent") == "yes",
         details=_details(form),
         radius_metres=form.text("radius_metres") or None,
-        turn_on=_wanted(form, "window_on"),
+        turn_on=_wanted(form.text("window_on")),
     )
     return redirect(f"/bestillinger/{order.order_id}")
 
 
-def _wanted(form: PostedForm, field: str) -> dict[str, str] | None:
+def _chosen_time(form: PostedForm) -> dict[str, str] | None:
+    """Read the day and the time. A form that an earlier release rendered has both in `window`."""
+    day, window = form.text("day"), form.text("window")
+    return _wanted(f"{day}T{window}" if day and window else window)
+
+
+def _wanted(value: str) -> dict[str, str] | None:
     """Split a value like `2026-12-22T08:00` into a date and the start of a time window."""
-    day, _, begins = form.text(field).partition("T")
+    day, _, begins = value.partition("T")
     return {"date": day, "from": begins} if day else None
 
 
@@ -189,7 +195,7 @@ async def move_order(request: Request, caller: Contractor, order_id: str, move: 
     form = await read_form(request)
     fields: dict[str, Any] = {}
     if move == "change":
-        fields["wanted"] = _wanted(form, "window")
+        fields["wanted"] = _chosen_time(form)
         if answers := _answers(form):
             order = await caller.call(GetOrder(order_id=order_id))
             fields["details"] = {**order.details.model_dump(), **answers}

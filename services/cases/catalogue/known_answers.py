@@ -21,6 +21,13 @@ def only_options(case_type: CaseType) -> Values:
     }
 
 
+def defaults(case_type: CaseType) -> Values:
+    """Return the answers that apply unless the user changes them."""
+    answers = prefill().defaults
+    given = dict(fitting_answers(list(answers), answers, case_type))
+    return only_options(case_type) | {x: given[x] for x in given if case_type.fields[x].required}
+
+
 def about_firm(case_type: CaseType, actor: Actor, earlier: Sequence[Values]) -> Values:
     """Name the actor's firm. Its rows among the responsible firms repeat the latest `earlier`."""
     firm, rows_field = {"name": actor.firm_name, "orgnr": actor.firm_orgnr}, prefill().firm_rows
@@ -49,6 +56,8 @@ def about_person(
     fields = prefill().person
     name = next((form[fields.name] for form in earlier if form.get(fields.name)), None)
     name = name or _first_responsible(case_type, actor, applicant)
+    if not name:
+        return {}
     own = [form for form in earlier if _same_person(form.get(fields.name, ""), name)]
     held = [each for each in applicant.certificates if _same_person(each.holder, name)]
     mobile = applicant.mobile if _same_person(name, actor.name) else None
@@ -73,7 +82,9 @@ def _first_responsible(case_type: CaseType, actor: Actor, applicant: Applicant) 
         each.holder for each in applicant.certificates if each.type == fields.certificate_type
     ]
     is_one = bool(holders) and all(_same_person(each, holders[0]) for each in holders)
-    return holders[0] if is_one and case_type.field(fields.certificate_number) else actor.name
+    if is_one and case_type.field(fields.certificate_number):
+        return holders[0]
+    return "" if actor.professions and actor.professions <= prefill().planners else actor.name
 
 
 def _latest_certificate(forms: Sequence[Values], held: Sequence[Certificate]) -> Values:

@@ -44,6 +44,8 @@ class Prefill(Message):
     person: PersonFields
     proofs: list[Proof]
     promises: list[str]
+    planners: frozenset[str]
+    defaults: dict[str, str]
     not_copied: dict[DropReason, list[str]]
 
 

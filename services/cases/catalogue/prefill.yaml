@@ -39,6 +39,9 @@ person:
   certificate_number: adk1_number
   certificate_date: adk1_date
 
+# Professions that plan the work and do not carry it out. Their users are not suggested as responsible for it.
+planners: [konsulent]
+
 # The registered certificates that prove each answer to the qualification question; the first that is proved applies.
 proofs:
   - {answer: adk_plumber, certificates: [adk1, svennebrev_rorlegger]}
@@ -48,6 +51,9 @@ proofs:
 
 # A required choice with one option is answered for the user, except these promises, which only the user can make.
 promises: [keeps_to_itself]
+
+# Answers to required questions, which apply unless the user asks for something else. No fact about the work belongs here.
+defaults: {is_urgent: "no"}
 
 # Left out of a copy, by the reason that the user is given.
 not_copied:

@@ -52,6 +52,7 @@ _BY_VALUE: dict[str, ColumnElement[bool]] = {
     "type": Case.type == bindparam("type"),
     "zone": Case.zone == bindparam("zone"),
     "fitter": literal_column(FITTER_KEY, Text) == func.lower(bindparam("fitter", type_=Text)),
+    "contact": Case.contact_id == bindparam("contact"),
     "due": Case.due_order < bindparam("due_before"),
     "urgent": Case.urgent.is_(True),
     "started": Case.started_at.is_not(None),
@@ -99,7 +100,7 @@ def shape_of(actor: Actor, wanted: ListCases) -> Shape:
 def has_filters(wanted: ListCases) -> bool:
     """Return whether the request has any filter other than the search text."""
     exact = (wanted.type, wanted.zone, wanted.status, wanted.waiting_on, wanted.assignee)
-    of_firm = (wanted.task, wanted.fitter, wanted.news, wanted.started)
+    of_firm = (wanted.task, wanted.fitter, wanted.contact, wanted.news, wanted.started)
     other = (wanted.firm, wanted.my_turn, wanted.urgent, wanted.due, wanted.shared, wanted.figure)
     return any((*exact, *of_firm, *other))
 
@@ -118,6 +119,7 @@ def values(work: Work, wanted: ListCases) -> dict[str, Any]:
         "type": wanted.type,
         "zone": wanted.zone,
         "fitter": wanted.fitter,
+        "contact": wanted.contact,
         "due_before": due_before(wanted.due, work.now) if wanted.due else None,
         "assignee": actor.user_id if wanted.assignee == "me" else wanted.assignee,
         "since": wanted.since or date.min,

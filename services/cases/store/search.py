@@ -203,9 +203,15 @@ def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
 
 
 def first_pages(work: Work, lists: Sequence[ListCases]) -> list[list[ListedCase]]:
-    """Return the first page of each list, reading all their rows in one statement. Ignores `q`."""
-    pages = []
+    """Return the first page of each list, reading all their rows in one statement. Ignores `q`.
+
+    The later lists only make up for a short first one: if its page is full, they are left empty.
+    """
+    pages: list[list[str]] = []
     for wanted in lists:
+        if pages and len(pages[0]) == lists[0].limit:
+            pages.append([])
+            continue
         listing = _Listing.of(work, wanted)
         hits = listing.run(_listed(listing.shape, listing.wanted.sort, continued=False))
         pages.append([case_id for case_id, _key in hits[: wanted.limit]])

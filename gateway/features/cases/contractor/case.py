@@ -86,8 +86,12 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     return {
         **values,
         "letters": case_highlights.current_letters(case, documents),
+        "folded_documents": case_highlights.folded_documents(case, documents),
         "photos": case_highlights.photos_of(documents),
-        "names": case_highlights.document_names(case, documents, caller.language, data.type.quick),
+        "names": {
+            **case_highlights.document_names(case, documents, caller.language, data.type.quick),
+            **case_highlights.order_names(data.timeline, documents, caller.language),
+        },
         "sending": sending.choices(case, data.type, documents, caller.language),
         "corrections": corrections.show(),
         "other_fields": corrections.choices,

@@ -5,11 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from pathlib import PurePath
 
+from gateway.features.cases.progress import HANDLED
+from gateway.platform.texts import texts
 from gateway.ui.document_names import name_of
-from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.case import CaseView, TimelineEntry
 from services.cases.contract.types.catalogue import QuickForm
 from services.chassis.i18n import Language
-from services.documents.contract.types import DocumentView, LetterKind
+from services.documents.contract.types import DocumentView, LetterKind, RecordKind
+
+RECEIPTS: tuple[RecordKind, ...] = ("application", "answer", "message", "order")
+"""Generated records of what the case page shows elsewhere."""
 
 
 def current_letters(case: CaseView, documents: Sequence[DocumentView]) -> list[DocumentView]:
@@ -34,6 +39,24 @@ def completion_letter(case: CaseView, documents: Sequence[DocumentView]) -> Docu
     ordered_at = case.completion_letter_at
     letters = [each for each in documents if each.letter == "completion" and not each.replaced_by]
     return next((each for each in letters if ordered_at and each.created_at >= ordered_at), None)
+
+
+def folded_documents(case: CaseView, documents: Sequence[DocumentView]) -> set[str]:
+    """Return the ids of receipts, replaced files, letters that no longer ask anything, and the
+    photos of the work, which the page shows in its grid.
+    """
+    past: set[LetterKind] = {"receipt"}
+    if case.status != "information_requested":
+        past.add("deficiency")
+    if case.status not in HANDLED:
+        past.add("interim")
+    records = {*RECEIPTS, "outcome"} if completion_letter(case, documents) else {*RECEIPTS}
+    on_site = {x for item in case.checklist.items if item.on_site for x in item.document_ids}
+    return on_site & {each.document_id for each in photos_of(documents)} | {
+        each.document_id
+        for each in documents
+        if each.replaced_by or each.letter in past or each.record in records
+    }
 
 
 def photos_of(documents: Sequence[DocumentView]) -> list[DocumentView]:
@@ -68,3 +91,20 @@ def document_names(
         if each.replaced_by and each.direction == "incoming" and is_named:
             names[each.replaced_by] = names[each.document_id]
     return names
+
+
+def order_names(
+    timeline: Sequence[TimelineEntry], documents: Sequence[DocumentView], language: Language
+) -> dict[str, str]:
+    """Name each record of an order after the kind of work and the event, by document id."""
+    events = [x for x in timeline if {"order", "kind_title"} <= x.facts.keys()]
+    return {
+        each.document_id: f"{event.facts['kind_title'][language]}:"
+        f" {texts().text(f'timeline.{event.action}', language)}"
+        for each in documents
+        if each.record == "order"
+        for event in events
+        if event.at == each.sent_at
+        and str(event.facts["order"]) in each.title
+        and texts().has(f"timeline.{event.action}")
+    }

@@ -22,6 +22,7 @@ from services.cases.contract.operations.parties import (
     ListInvitations,
 )
 from services.cases.contract.types.enums import FirmTask, Status
+from services.cases.contract.types.queue import MAX_TOTAL
 
 router = contractor_pages()
 DECIDED: list[Status] = ["approved", "approved_with_conditions", "statement_given"]
@@ -29,10 +30,10 @@ PAGE = 25
 
 VIEWS = (
     View(ALL_CASES_TAB, {}),
-    View("hos-dere", {"task": get_args(FirmTask), "sort": "due"}),
-    View("hos-oss", {"waiting_on": "utility"}),
+    View("hos-dere", {"task": get_args(FirmTask), "sort": "due"}, "to_do"),
+    View("hos-oss", {"waiting_on": "utility"}, "theirs"),
     View("medvirker", {"shared": True}),
-    View("kladder", {"status": ["draft"]}),
+    View("kladder", {"status": ["draft"]}, "drafts"),
     View("avgjort", {"status": DECIDED}),
     View("avsluttet", {"status": ENDED}),
 )
@@ -47,13 +48,15 @@ async def show_cases(
         return await show_start(request, caller)
     listing = Listing.of(query, VIEWS)
     rows_only = "hx-request" in request.headers
-    content = await caller.call(LoadCaseList(wanted=listing.request(PAGE), rows_only=rows_only))
+    wanted = listing.request(PAGE).model_copy(update={"with_total": True})
+    content = await caller.call(LoadCaseList(wanted=wanted, rows_only=rows_only))
     values: dict[str, Any] = {
         "found": content.found,
         "others": content.shared,
         "query": listing.query.address,
         "view": listing.view,
         "q": query.q,
+        "max_total": MAX_TOTAL,
     }
     if rows_only:
         return fragment(request, caller, "contractor/parts/case_list.html", **values)
@@ -63,6 +66,8 @@ async def show_cases(
         "statuses": get_args(Status),
         "tasks": get_args(FirmTask),
         "types": (await reference_data(request, caller)).types,
+        "counts": content.counts,
+        "contacts": {each.person_id: each.name for each in content.contacts},
         "fitters": content.fitters,
         "saved": [(view, view_address(view.filters)) for view in content.views],
     }

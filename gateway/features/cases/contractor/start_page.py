@@ -90,6 +90,7 @@ def _values(content: StartPageContent) -> dict[str, Any]:
         "jobs": jobs_of(content),
         "overview": content.overview,
         "only_duty": content.only_duty,
+        "has_requests": bool(content.requests),
         "requests_to_answer": sum(x.kind == "takeover" and bool(x.case_id) for x in waiting),
         "usual_types": content.usual_types.items,
     }

@@ -28,7 +28,7 @@ function counterOf(field) {
 function update(field) {
   const count = charactersLeft(field);
   const isUrgent = count < 0 || (count <= NEAR && Number(field.dataset.limit) >= SHORT_LIMIT);
-  const isShown = isUrgent || field.tagName === "TEXTAREA";
+  const isShown = isUrgent || (field.tagName === "TEXTAREA" && field.value !== "");
   if (!isShown && !document.getElementById(`${field.id}-count`)) return "";
   const counter = counterOf(field);
   const label = count < 0 ? labels.dataset.over : labels.dataset.left;

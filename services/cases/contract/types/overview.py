@@ -49,6 +49,8 @@ class CaseFilters(Message):
     """Filter on what the firm must do; a case needs only one of the tasks."""
     fitter: Annotated[str, Field(max_length=120), OneLine] = ""
     """Filter on the full name of the person responsible for the work, ignoring case."""
+    contact: Annotated[str, Field(max_length=100), OneLine] = ""
+    """Filter on the person id of the firm's contact person."""
     news: bool = False
     """Whether to list only cases that the other side changed in the last 30 days, and that the
     caller has not viewed since.

@@ -45,6 +45,9 @@ class CaseListContent(Message):
     shared: list[CaseRow] = []
     """On the first page, a few matches among the cases that the firm is a party to."""
     fitters: list[str] = []
+    contacts: list[PersonRef] = []
+    counts: dict[str, int] = {}
+    """`to_do`, `theirs` and `drafts`, as in `Overview`."""
     views: list[SavedViewView] = []
 
 

@@ -17,7 +17,7 @@ from services.cases.catalogue.copying import (
     fitting_answers,
 )
 from services.cases.catalogue.corrections import effect_of
-from services.cases.catalogue.known_answers import about_firm, about_person, only_options
+from services.cases.catalogue.known_answers import about_firm, about_person, defaults
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import CaseNotFound, NotForYourProfession, TypeNotOpen
 from services.cases.contract.meanings import affected, redefined
@@ -57,7 +57,7 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
     known = _known_answers(work, case_type, request.applicant or Applicant(), copied.values)
     if reference is not None:
         known |= _reference_answers(reference, case_type)
-    form = {**only_options(case_type), **known, **copied.values}
+    form = {**defaults(case_type), **known, **copied.values}
     draft = LockedDraft.begin(
         work,
         case_type,
@@ -80,7 +80,7 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
 def get_prefilled_answers(request: GetPrefilledAnswers, work: Work) -> PrefilledAnswers:
     case_type = _type_to_begin(work, request.type)
     known = _known_answers(work, case_type, request.applicant or Applicant(), {})
-    return PrefilledAnswers(values={**only_options(case_type), **known})
+    return PrefilledAnswers(values={**defaults(case_type), **known})
 
 
 def _type_to_begin(work: Work, code: str) -> CaseType:

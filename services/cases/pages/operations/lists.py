@@ -44,6 +44,7 @@ _START_LISTS = (
     ListCases(shared=True, limit=SHARED_ROWS),
     ListCases(task=["work"], started=True, limit=START_PAGE_ROWS),
 )
+"""The cases that wait for the firm, and the lists that fill the page if those are too few."""
 
 
 @autocommit
@@ -75,6 +76,8 @@ def load_case_list(request: LoadCaseList, work: Work) -> CaseListContent:
         found=list_cases(wanted, work),
         shared=[] if is_own_only else list_cases(elsewhere, work).items,
         fitters=[] if request.rows_only else overview.list_fitters(work),
+        contacts=[] if request.rows_only else overview.list_contacts(work),
+        counts={} if request.rows_only else overview.count_tabs(work),
         views=[] if request.rows_only else list_views(ListViews(), work).items,
     )
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.cases.contract.operations.overview import ListFitters, ListUsualTypes
+from services.cases.contract.operations.pages import LoadCaseList
 from services.cases.contract.operations.reading import ListCases
 from services.chassis.messages import Actor
 from tests.storage.cases.driver import Driver
@@ -48,6 +49,18 @@ def test_a_firm_filters_its_own_cases_by_fitter(driver: Driver) -> None:
     found = driver.request(ListCases(fitter="Mons Montør"), FIRM).items
     assert [row.case_id for row in found] == [second.case_id, first.case_id]
     assert driver.request(ListCases(fitter="Stig Sluk"), FIRM).items == []
+
+
+def test_the_list_filters_by_contact_person_and_counts_its_tabs(driver: Driver) -> None:
+    colleague = FIRM.model_copy(update={"user_id": "colleague", "name": "Åse Avløp"})
+    driver.submitted()
+    theirs = driver.submitted(actor=colleague)
+    driver.submitted(actor=STRANGER)
+    driver.draft()
+    content = driver.request(LoadCaseList(wanted=ListCases(contact="colleague")), FIRM)
+    assert [row.case_id for row in content.found.items] == [theirs.case_id]
+    assert [each.name for each in content.contacts] == [FIRM.name, "Åse Avløp"]
+    assert content.counts == {"to_do": 0, "theirs": 2, "drafts": 1}
 
 
 def test_the_last_four_digits_find_a_meter_and_the_hit_is_labelled(driver: Driver) -> None:

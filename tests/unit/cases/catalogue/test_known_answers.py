@@ -47,6 +47,14 @@ def test_first_time_user_is_asked_nothing_about_their_own_firm(code: str) -> Non
     assert set(known) == set(filter(ABOUT_THE_APPLICANT.match, kind.fields))
 
 
+@pytest.mark.parametrize(
+    ("professions", "name"), [({"konsulent"}, None), ({"konsulent", "rorlegger"}, ADA.name)]
+)
+def test_a_planner_is_not_suggested_for_the_work(professions: set[str], name: str | None) -> None:
+    actor = ADA.model_copy(update={"professions": frozenset(professions)})
+    assert about_person(TYPES["SAN"], actor, registered(), []).get("responsible_name") == name
+
+
 def test_colleagues_certificate_is_not_given_to_the_user() -> None:
     applicant = registered(("adk1", "Bo Berg"), ("adk1", "Cato Dal"))
     assert about_person(TYPES["SAN"], ADA, applicant, []) == {

@@ -4,6 +4,7 @@ calendar:
   from_today: From today
   weeks: Weeks
   nothing: Nothing
+  nothing_coming: Nothing in the next four weeks.
   starts: Work starting this week
   starts_none: No work is planned to start this week.
   begun: Work has started

@@ -4,6 +4,7 @@ calendar:
   from_today: Fra i dag
   weeks: Uker
   nothing: Ingenting
+  nothing_coming: Ingenting de neste fire ukene.
   starts: Oppstart denne uken
   starts_none: Ingen har planlagt oppstart denne uken.
   begun: Arbeidet er i gang

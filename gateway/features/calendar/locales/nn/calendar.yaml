@@ -4,6 +4,7 @@ calendar:
   from_today: Frå i dag
   weeks: Veker
   nothing: Ingenting
+  nothing_coming: Ingenting dei neste fire vekene.
   starts: Oppstart denne veka
   starts_none: Ingen har planlagt oppstart denne veka.
   begun: Arbeidet er i gang

@@ -5,9 +5,12 @@ case_page:
   call_customer: Call customer
   write: Write to us
   answer_question: Read and reply
+  read_items: Read what is missing
   conditions: Conditions and reasons
   photos: Photos
   older_photos: Older photos
+  earlier_documents: Receipts and more
+  earlier_events: Earlier events
   from_us: From us
   letter:
     decision: Decision letter (PDF)

@@ -1,4 +1,9 @@
 cases:
+  total:
+    one: 1 case
+    other: '{count} cases'
+  more_than: More than {count} cases
+  next_step: Next step
   title: Cases
   new: New case
   search: Search cases
@@ -102,7 +107,7 @@ case:
   contact: Contact at the firm
   due: Due {day}
   overdue: Overdue.
-  expected: Response by {day}
+  expected: We will respond by {day}
   expected_late: We are late. You should have had a response by {day}.
   expected_long: We expect to respond by {day}.
   answer: Expected response

@@ -5,9 +5,12 @@ case_page:
   call_customer: Ring kunden
   write: Skriv til oss
   answer_question: Les og svar
+  read_items: Les hva som mangler
   conditions: Vilkår og begrunnelse
   photos: Bilder
   older_photos: Eldre bilder
+  earlier_documents: Kvitteringer og annet
+  earlier_events: Tidligere hendelser
   from_us: Fra oss
   letter:
     decision: Vedtaksbrevet (PDF)

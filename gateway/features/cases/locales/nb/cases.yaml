@@ -1,4 +1,9 @@
 cases:
+  total:
+    one: 1 sak
+    other: '{count} saker'
+  more_than: Over {count} saker
+  next_step: Neste steg
   title: Saker
   new: Ny sak
   search: Søk i sakene
@@ -102,7 +107,7 @@ case:
   contact: Kontakt i foretaket
   due: Frist {day}
   overdue: Over fristen.
-  expected: Svar senest {day}
+  expected: Vi svarer innen {day}
   expected_late: Vi er forsinket. Dere skulle hatt svar innen {day}.
   expected_long: Vi regner med å svare innen {day}.
   answer: Forventet svar

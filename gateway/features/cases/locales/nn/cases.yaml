@@ -1,4 +1,9 @@
 cases:
+  total:
+    one: 1 sak
+    other: '{count} saker'
+  more_than: Over {count} saker
+  next_step: Neste steg
   title: Saker
   new: Ny sak
   search: Søk i sakene
@@ -102,7 +107,7 @@ case:
   contact: Kontakt i føretaket
   due: Frist {day}
   overdue: Over fristen.
-  expected: Svar seinast {day}
+  expected: Vi svarer innan {day}
   expected_late: Vi er forseinka. De skulle hatt svar innan {day}.
   expected_long: Vi reknar med å svare innan {day}.
   answer: Forventa svar

@@ -4,7 +4,7 @@ fees:
   with_vat: '{total} including VAT ({amount} + {percent}%)'
   without_vat: '{total} (no VAT)'
   case_terms: The price is fixed when you submit. The fee is invoiced when the case has been handled, even if it is refused. It costs nothing if you withdraw the case before we have started on it.
-  order_terms: The price is fixed when you order, and is invoiced afterwards. It costs nothing if you cancel in time.
+  order_terms: The price is fixed now, and is invoiced afterwards.
   turn_on: Turning the water back on
   wasted_trip: If we come and cannot do the work
   prices: Price list

@@ -4,7 +4,7 @@ fees:
   with_vat: '{total} med mva. ({amount} + {percent} %)'
   without_vat: '{total} (ingen mva.)'
   case_terms: Prisen settes når dere sender inn. Gebyret faktureres når saken er ferdig behandlet, også ved avslag. Trekker dere saken før vi har begynt på den, koster det ingenting.
-  order_terms: Prisen settes når dere bestiller, og faktureres etterpå. Avbestiller dere i tide, koster det ingenting.
+  order_terms: Prisen settes nå, og faktureres etterpå.
   turn_on: Sette på vannet igjen
   wasted_trip: Hvis vi kommer og ikke får gjort jobben
   prices: Prisliste

@@ -4,7 +4,7 @@ fees:
   with_vat: '{total} med mva. ({amount} + {percent} %)'
   without_vat: '{total} (ingen mva.)'
   case_terms: Prisen blir sett når de sender inn. Gebyret blir fakturert når saka er ferdig behandla, òg ved avslag. Trekkjer de saka før vi har byrja på henne, kostar det ingenting.
-  order_terms: Prisen blir sett når de bestiller, og blir fakturert etterpå. Avbestiller de i tide, kostar det ingenting.
+  order_terms: Prisen blir sett no, og blir fakturert etterpå.
   turn_on: Setje på vatnet att
   wasted_trip: Dersom vi kjem og ikkje får gjort jobben
   prices: Prisliste

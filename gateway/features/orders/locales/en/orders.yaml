@@ -1,14 +1,13 @@
 orders:
   title: Orders
   new: Order work
+  new_shut_off: Order a shut-off
   new_lead: Only the utility's crews can work on the public network. Choose what you need.
   none: No orders.
-  when: Choose a time slot
-  when_help: These time slots are available now. We notify you when the time is confirmed.
-  order_by: Order by {when}
+  when: Which day should we come?
+  time: Time
   taken: taken
   first_free: first available
-  more_days: More days
   no_days: No time slots are available in the coming weeks. Call the zone.
   description: What needs to be done?
   description_help: For example which valve, manhole or pipe.
@@ -27,6 +26,7 @@ orders:
   told_by_firm: The firm
   told_by_utility: The utility
   plans: Are you following the approved plan?
+  details: Area and changed plans
   plans_yes: 'Yes'
   plans_no: No, the plan has changed
   urgent: Cannot wait
@@ -37,6 +37,9 @@ orders:
   unplanned: Time to be agreed
   crew: Crew
   change_until: Make any changes by {when}.
+  cancel_free:
+    one: You can cancel for free until {at} on the working day before.
+    other: You can cancel for free until {at}, {count} working days before.
   change_until_passed: It is too late to change the order here. Call the zone if you need to make a change.
   log: History
   in_order: Passed
@@ -105,7 +108,6 @@ orders:
   turn_on_too: The water is not turned back on automatically.
   turn_on_order: Order the water to be turned back on
   turn_on_when: When should the water be turned back on?
-  turn_on_when_help: If you do not know yet, you can order it later from the case.
   turn_on_first: The water cannot be turned on before it is shut off.
   turn_on_ordered: The water is turned back on
   turn_on_later: We will order it later

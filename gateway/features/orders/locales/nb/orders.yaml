@@ -1,14 +1,13 @@
 orders:
   title: Bestillinger
   new: Bestill arbeid
+  new_shut_off: Bestill stenging
   new_lead: Bare vannverkets folk arbeider på det offentlige nettet. Velg hva dere trenger hjelp til.
   none: Ingen bestillinger.
-  when: Når skal vi komme?
-  when_help: Tidene er ledige nå. Dere får beskjed når tiden er bekreftet.
-  order_by: Bestill innen {when}
+  when: Hvilken dag skal vi komme?
+  time: Klokkeslett
   taken: opptatt
   first_free: første ledige
-  more_days: Flere dager
   no_days: Ingen ledige tider de neste ukene. Ring sonen.
   description: Hva skal gjøres?
   description_help: For eksempel hvilken ventil, kum eller ledning det gjelder.
@@ -27,6 +26,7 @@ orders:
   told_by_firm: Foretaket
   told_by_utility: Vannverket
   plans: Følger dere den godkjente planen?
+  details: Område og endrede planer
   plans_yes: Ja
   plans_no: Nei, planen er endret
   urgent: Kan ikke vente
@@ -37,6 +37,9 @@ orders:
   unplanned: Tid avtales
   crew: Arbeidslag
   change_until: Kan endres innen {when}.
+  cancel_free:
+    one: Dere kan avbestille gratis til kl. {at} virkedagen før.
+    other: Dere kan avbestille gratis til kl. {at}, {count} virkedager før.
   change_until_passed: Fristen for å endre er ute. Ring sonen hvis noe må endres.
   log: Hva har skjedd
   in_order: I orden
@@ -105,7 +108,6 @@ orders:
   turn_on_too: Vannet settes ikke på av seg selv.
   turn_on_order: Bestill når det skal på igjen
   turn_on_when: Når skal vannet på igjen?
-  turn_on_when_help: Vet dere det ikke ennå, kan dere bestille det senere fra saken.
   turn_on_first: Vannet kan ikke settes på før det er stengt.
   turn_on_ordered: Vannet settes på igjen
   turn_on_later: Vi bestiller det senere

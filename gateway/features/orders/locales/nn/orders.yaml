@@ -1,14 +1,13 @@
 orders:
   title: Bestillingar
   new: Bestill arbeid
+  new_shut_off: Bestill stenging
   new_lead: Berre folka til vassverket arbeider på det offentlege nettet. Vel kva de treng hjelp til.
   none: Ingen bestillingar.
-  when: Når skal vi kome?
-  when_help: Tidene er ledige no. De får beskjed når tida er stadfesta.
-  order_by: Bestill innan {when}
+  when: Kva dag skal vi kome?
+  time: Klokkeslett
   taken: oppteken
   first_free: første ledige
-  more_days: Fleire dagar
   no_days: Ingen ledige tider dei neste vekene. Ring sona.
   description: Kva skal gjerast?
   description_help: Til dømes kva ventil, kum eller leidning det gjeld.
@@ -27,6 +26,7 @@ orders:
   told_by_firm: Føretaket
   told_by_utility: Vassverket
   plans: Følgjer de den godkjende planen?
+  details: Område og endra planar
   plans_yes: Ja
   plans_no: Nei, planen er endra
   urgent: Kan ikkje vente
@@ -37,6 +37,9 @@ orders:
   unplanned: Tid blir avtalt
   crew: Arbeidslag
   change_until: Kan endrast innan {when}.
+  cancel_free:
+    one: De kan avbestille gratis til kl. {at} vyrkedagen før.
+    other: De kan avbestille gratis til kl. {at}, {count} vyrkedagar før.
   change_until_passed: Fristen for å endre er ute. Ring sona om noko må endrast.
   log: Kva har skjedd
   in_order: I orden
@@ -105,7 +108,6 @@ orders:
   turn_on_too: Vatnet blir ikkje sett på av seg sjølv.
   turn_on_order: Bestill når det skal på igjen
   turn_on_when: Når skal vatnet på att?
-  turn_on_when_help: Veit de det ikkje enno, kan de bestille det seinare frå saka.
   turn_on_first: Vatnet kan ikkje setjast på før det er stengt.
   turn_on_ordered: Vatnet blir sett på att
   turn_on_later: Vi bestiller det seinare

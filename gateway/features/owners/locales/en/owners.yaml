@@ -2,7 +2,7 @@ owner:
   types: Confirmation by the owner
   types_lead: The owner confirms the application by a link, and gets the decision.
   types_choose: Case types that the owner must confirm
-  applies: The case is with {utility}. The responsible firm is {firm}.
+  applies: The responsible firm is {firm}.
   about: The case concerns
   no_fee: No fee for handling the case.
   other_costs: The firm's work and other municipal fees are not included.

@@ -2,7 +2,7 @@ owner:
   types: Bekreftelse fra eieren
   types_lead: Eieren bekrefter søknaden med en lenke, og får vedtaket.
   types_choose: Sakstyper eieren skal bekrefte
-  applies: Saken er hos {utility}. Ansvarlig foretak er {firm}.
+  applies: Ansvarlig foretak er {firm}.
   about: Saken gjelder
   no_fee: Ingen gebyr for behandlingen av saken.
   other_costs: Foretakets arbeid og andre kommunale gebyrer er ikke med.

@@ -2,7 +2,7 @@ owner:
   types: Stadfesting frå eigaren
   types_lead: Eigaren stadfestar søknaden med ei lenkje, og får vedtaket.
   types_choose: Sakstypar eigaren skal stadfeste
-  applies: Saka er hos {utility}. Ansvarleg føretak er {firm}.
+  applies: Ansvarleg føretak er {firm}.
   about: Saka gjeld
   no_fee: Ikkje gebyr for behandlinga av saka.
   other_costs: Arbeidet til føretaket og andre kommunale gebyr er ikkje med.

@@ -107,18 +107,21 @@ async def test_a_row_leads_with_the_job_and_escapes_it(client: AsyncClient, bus:
 
 
 @pytest.mark.parametrize(
-    ("query", "first", "last"),
-    [("", SATURDAY, date(2026, 9, 18)), (f"?uke={SATURDAY}", date(2026, 9, 7), date(2026, 9, 13))],
+    ("query", "first", "last", "empty_days"),
+    [
+        ("", SATURDAY, date(2026, 10, 9), 0),
+        (f"?uke={SATURDAY}", date(2026, 9, 7), date(2026, 9, 13), 5),
+    ],
 )
 async def test_the_calendar_opens_on_today_unless_a_week_is_chosen(
-    client: AsyncClient, bus: Bus, query: str, first: date, last: date
+    client: AsyncClient, bus: Bus, *, query: str, first: date, last: date, empty_days: int
 ) -> None:
     bus.answer(GetCalendar, Calendar(items=[]))
     shown = re.findall(r'<h3><time datetime="([\d-]+)"', await opened(client, f"/kalender{query}"))
     [requested] = bus.of(GetCalendar)
     assert (requested.request.from_, requested.request.to) == (first, last)
-    assert len(shown) == 5
-    assert min(shown) >= first.isoformat()
+    assert len(shown) == empty_days
+    assert all(day >= first.isoformat() for day in shown)
 
 
 async def test_only_requests_that_wait_for_the_firm_are_counted(
@@ -145,7 +148,7 @@ async def test_only_requests_that_wait_for_the_firm_are_counted(
 async def test_a_release_is_announced_for_30_days(client, monkeypatch, days, is_announced):
     newest = releases()[0]
     monkeypatch.setattr(clock, "today", lambda: newest.day + timedelta(days=days))
-    assert (newest.title.nb in unescape(await opened(client, "/saker"))) == is_announced
+    assert ("Nytt siden sist" in await opened(client, "/nytt")) == is_announced
 
 
 async def test_the_calendar_links_to_the_adjacent_weeks(client, bus):

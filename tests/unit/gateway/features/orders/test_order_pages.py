@@ -162,7 +162,7 @@ async def test_next_window_is_preselected_when_the_chosen_one_is_taken(
     fields = {"window": f"{SATURDAY}T08:00", "on_site": "Kari"}
     page = (await client.post(address, data=fields, headers=by_cookie("kari"))).text
     [chosen] = re.findall(r'name="window" value="([^"]*)" checked', page)
-    assert chosen == f"{SATURDAY}T10:00"
+    assert chosen == "10:00"
     other = await client.get("/saker/case-1/bestill", headers=by_cookie("kari"))
     assert re.findall(r"type=(\w+)", other.text) == ["inspection"], "all that the case offers"
     for kinds in (["shut_off"], ["inspection", "turn_on"]):
@@ -180,7 +180,12 @@ async def test_shut_off_and_turn_on_are_ordered_in_one_form(client: AsyncClient,
     following = {"date": SATURDAY.isoformat(), "from": "08:00", "to": "10:00"}
     refused = RemoteRefusal("WindowTaken", "conflict", {"next": following}, errors=[taken])
     bus.answer(PlaceOrder, refused)
-    fields = {"window": f"{SATURDAY}T10:00", "window_on": f"{SATURDAY}T08:00", "on_site": "Kari"}
+    fields = {
+        "day": str(SATURDAY),
+        "window": "10:00",
+        "window_on": f"{SATURDAY}T08:00",
+        "on_site": "Kari",
+    }
     address = "/saker/case-1/bestill?type=shut_off"
     page = (await client.post(address, data=fields, headers=by_cookie("kari"))).text
     [sent] = bus.of(PlaceOrder)

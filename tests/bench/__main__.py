@@ -44,7 +44,6 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
 NAMES = (
     "surveys",
     "cost",
-    "firm-start",
     "statements",
     *ON_A_SYSTEM,
     *growing.MEASURED,
@@ -76,9 +75,7 @@ def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
     if "surveys" in wanted:
         yield "surveys", surveys.measure()
     if "cost" in wanted:
-        yield "cost", cost.measure()
-    if "firm-start" in wanted:
-        yield "firm-start", firm_start.measure()
+        yield "cost", [*cost.measure(), *firm_start.measure()]
     if "statements" in wanted:
         yield "statements", statements.measure()
     for name, measure in ON_A_SYSTEM.items():

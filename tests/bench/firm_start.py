@@ -20,6 +20,7 @@ from tests.bench.workloads import Firm, Workload
 CASES, OPEN_CASES, VIEWS, RATIO = 10_000, 500, 300, 1.3
 START, LIST = "/saker", "/saker?vis=alle"
 OPEN = """
+SET session_replication_role = replica;
 WITH mix (place, status, ball) AS (VALUES
     (0, 'received', 'utility'), (1, 'in_progress', 'utility'), (2, 'information_requested', 'firm'),
     (3, 'approved', 'nobody'), (4, 'under_construction', 'firm')

@@ -4,8 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import UTC, date, datetime
+from functools import cache
 
-from sqlalchemy import ColumnElement, Select, and_, func, literal_column, null, or_, select, update
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    and_,
+    bindparam,
+    func,
+    literal_column,
+    null,
+    or_,
+    select,
+    update,
+)
 from sqlalchemy.orm import Session
 
 from services.cases.contract.case_numbers import full_number
@@ -21,7 +33,7 @@ from services.cases.store.access import side_of, visible
 from services.cases.store.words import has_phone
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import PLANNED, run_planned, sql_of
 from services.chassis.db.work import Work, once_per_read
 from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, searched_phone, start_of_day
@@ -153,13 +165,19 @@ def move_to_zone(session: Session, case_id: str, zone: str) -> None:
 
 def list_cases_left_off(work: Work) -> Sequence[str]:
     """Return the ids of the cases in which the actor's firm must order a time for the turn-on."""
-    firm_id = work.actor.firm_id
+    values = {"utility": work.actor.utility, "firm_id": work.actor.firm_id}
+    return [case_id for (case_id,) in run_planned(work.session, _left_off(), values)]
+
+
+@cache
+def _left_off() -> str:
+    firm_id = bindparam("firm_id", type_=WorkOrder.firm_id.type)
     found = select(WorkOrder.case_id).where(
-        WorkOrder.utility == work.actor.utility,
+        WorkOrder.utility == bindparam("utility"),
         or_(WorkOrder.firm_id == firm_id, WorkOrder.applicant_id == firm_id),
         WorkOrder.water == "left_off",
     )
-    return work.session.scalars(found.distinct()).all()
+    return sql_of(found.distinct())
 
 
 def list_off(work: Work, firm_id: str) -> Sequence[WorkOrder]:

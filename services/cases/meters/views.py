@@ -32,7 +32,8 @@ def search(session: Session, utility: str, wanted: ListMeters) -> MeterPage:
     keys = select(MeterFact.key).where(MeterFact.utility == utility, MeterFact.key > wanted.cursor)
     if isinstance(typed, CadastralNumber):
         by_plot = MeterFact.plot == f"{typed.gnr}/{typed.bnr}"
-        keys = keys.where(or_(by_plot, MeterFact.number == wanted.q.strip()))
+        by_number = (MeterFact.key == part) & (MeterFact.number == wanted.q.strip())
+        keys = keys.where(or_(by_plot, by_number))
     elif wanted.q.strip():
         typed = typed or parse_street(wanted.q)
         by_flat = MeterFact.address.icontains(typed.flat) if typed.flat else false()

@@ -15,9 +15,8 @@ Fault = Literal["invalid", "no_plot", "incomplete", "differs", "unserved"]
 or in a municipality that the utility does not serve.
 """
 _PARTS = ("gnr", "bnr", "fnr", "snr")
-_LONGEST = 100
-NUMBER = re.compile(r"(\d{1,5}|0{2,4}\d{4})(?:[.,]00?)?")
-"""A part of a cadastral number, also padded with zeros or with a spreadsheet's decimals."""
+_LONGEST, _MAX_DIGITS = 100, 5
+_NUMBER = re.compile(r"(\d{1,8})(?:[.,]00?)?")
 _HYPHENATED = re.compile(r"\d{1,5} ?[-–] ?\d{1,5}")
 KOMMUNENR = re.compile(r"\D*(\d?)[\s.,]?(\d{3})(?:[.,]00?)?\D*")
 """Also with a spreadsheet's thousands separator or decimals, or with the name: `4 601 Bergen`."""
@@ -81,7 +80,18 @@ def renumbered() -> dict[str, str]:
     return {former: present for *formers, present in chains for former in formers}
 
 
+def read_part(written: str) -> int | None:
+    """Return a part of a cadastral number, also with padding zeros or a spreadsheet's decimals."""
+    digits = found[1] if (found := _NUMBER.fullmatch(written)) else ""
+    return int(digits) if 0 < len(digits) <= _MAX_DIGITS or _is_padded(digits) else None
+
+
+def _is_padded(digits: str) -> bool:
+    """Return False for a date of birth such as `010190`."""
+    return digits.startswith("00") and len(digits.lstrip("0")) < _MAX_DIGITS
+
+
 def _part(name: str, written: str) -> int:
-    if found := NUMBER.fullmatch(written if written.strip("0.,-– ") else "0"):
-        return int(found[1])
+    if (part := read_part(written if written.strip("0.,-– ") else "0")) is not None:
+        return part
     raise WrongCadastralCell(name, "no_plot" if name == "gnr" else "invalid", written)

@@ -10,7 +10,7 @@ from itertools import islice
 
 from services.chassis import clock
 from services.chassis.messages.tables import ACTIVE, ColumnContent
-from services.chassis.norway.cadastral_cells import KOMMUNENR, NUMBER, read_whole
+from services.chassis.norway.cadastral_cells import KOMMUNENR, read_part, read_whole
 from services.chassis.norway.places import looks_like_address, parse_street, with_house
 from services.chassis.tables.dates import is_stand_in, read_date, read_serial
 from services.chassis.tables.errors import NoTable
@@ -91,8 +91,8 @@ CHECKS: dict[ColumnContent, Check] = {
     "letter": lambda cell, _: len(cell) == 1 and cell.isalpha(),
     "flat": lambda cell, _: _digits(cell) or (len(cell) == 1 and cell.upper() not in "JN"),
     "kommunenr": lambda cell, _: KOMMUNENR.fullmatch(cell),
-    "plot": lambda cell, row: read_whole(cell) or (NUMBER.fullmatch(cell) and "bnr" in row),
-    "integer": lambda cell, _: NUMBER.fullmatch(cell),
+    "plot": lambda cell, row: read_whole(cell) or (read_part(cell) and "bnr" in row),
+    "integer": lambda cell, _: read_part(cell),
     "reading": lambda cell, _: _is_reading(cell),
     "date": lambda cell, _: _is_date(cell),
     "date_or_yes": lambda cell, _: _is_removal(cell),

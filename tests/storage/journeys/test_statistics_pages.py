@@ -13,3 +13,5 @@ def test_figures_lead_to_their_cases(new_tab, firm_admin, staff):
         link = f"[aria-labelledby=nokkeltall] a[href*='figure={figure}']"
         queue = approver.open("/rapporter").follow(within=link).text()
         assert (case["number"] in queue, other["number"] in queue) == (True, False)
+    assert "Restanse" in approver.text("#antall")
+    assert other["number"] not in approver.press("Vis", "#filtre").text()

@@ -12,13 +12,11 @@ from fastapi.responses import HTMLResponse, RedirectResponse
 from gateway.platform.manifests import permissions_of
 from gateway.platform.session import Caller, cookies
 from gateway.platform.state import gateway_of
-from gateway.settings import Portal
 from gateway.ui.compression import compress
 from gateway.ui.forms import refused_form
 from gateway.ui.layer_source import layer_source
 from gateway.ui.manual.shipped import section_for_route
 from gateway.ui.on_call import on_call_now
-from gateway.ui.releases import unread_releases
 from gateway.ui.rendering import render
 from gateway.ui.site_context import SiteContextCache
 from gateway.ui.summaries import with_field_labels, with_questions
@@ -28,13 +26,6 @@ from services.identity.contract.types.login import OpenedSession
 SEE_OTHER = 303
 HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
 """The default redirect target after login, for each portal."""
-FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
-    "contractor": (),
-    "operator": ("/", "/dagens-jobber", "/hendelser", "/i-dag", "/sporing"),
-}
-"""The landing pages after login, on which new users are offered the introduction."""
-WORK_FIRST = ("/hendelser", "/dagens-jobber")
-"""Pages that show the introduction at the bottom, so that urgent items stay on top."""
 SECRET_PARAMETERS = ("secret", "token", "registration_id")
 """Names of path parameters that grant access, and so must be masked in problem reports."""
 LONGEST_ADDRESS = 200
@@ -103,9 +94,7 @@ def enter_portal(opened: OpenedSession, path: str) -> RedirectResponse:
     response = redirect(path)
     cookies.open_session(response, opened)
     cookies.set_device(response, opened.known_as)
-    response.set_cookie(
-        cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
-    )
+    cookies.set_language(response, opened.person.language)
     return response
 
 
@@ -126,10 +115,6 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "may": permissions_of(frozenset(caller.actor.roles)),
         "signed_in": caller.session is not None,
         "idle_seconds": 0 if caller.session and caller.session.remembered else caller.idle_seconds,
-        "introduce": bool(
-            caller.session and caller.session.introduce and here in FIRST_PAGES[caller.portal]
-        ),
-        "introduce_below": here in WORK_FIRST,
         "portal": caller.portal,
         "modules_off": modules_off(request, caller),
         "has_sms": has_sms(request),
@@ -143,7 +128,6 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
             caller.portal, getattr(request.scope.get("route"), "path", "")
         ),
         "told_address": _masked_path(request),
-        "unread_releases": unread_releases(request),
         "build": gateway.settings.build_id,
         "map_tiles": gateway.settings.map_tiles,
         "layer_source": layer_source,

@@ -1,4 +1,4 @@
-"""The introduction for new users, searching the manual, and adding a missing answer."""
+"""Searching the manual, and adding a missing answer."""
 
 from __future__ import annotations
 
@@ -6,42 +6,13 @@ import re
 
 from playwright.sync_api import expect
 
-from deploy.local.description import Description
 from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
-from tests.journeys.accounts import new_account
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 
 WRITING = ".ProseMirror"
 FIRST_HIT = "#treff + ul a >> nth=0"
-
-
-def test_new_user_completes_the_introduction_once_by_keyboard(
-    new_client: NewWindow, testbed: Description
-) -> None:
-    account = new_account(testbed)
-    somebody = new_client(viewport=SIZES[0])
-    page = somebody.page
-    somebody.log_in_anew(account.email, account.mobile)
-    somebody.open("/velkommen")
-    step = page.locator("#introduksjon")
-    expect(step).to_contain_text("Steg 1 av 3")
-    look(page, "introduction-390")
-    step.get_by_role("link", name="Videre").focus()
-    page.keyboard.press("Enter")
-    expect(step).to_contain_text("Steg 2 av 3")
-    expect(page.locator(":focus")).to_have_text("Videre")
-    page.keyboard.press("Enter")
-    expect(page.locator(":focus")).to_have_text("Kom i gang")
-    page.keyboard.press("Enter")
-    expect(page.locator("h1")).to_have_text("I dag")
-    expect(step).to_have_count(0)
-    page.locator("main").get_by_role("link", name="Hjelp til denne siden").click()
-    expect(page.locator("h1")).to_have_text("Finn fram i sakene")
-    somebody.open("/hjelp")
-    page.get_by_role("link", name="Vis introduksjonen igjen").click()
-    expect(step).to_contain_text("Steg 1 av 3")
 
 
 def test_manual_search_finds_an_answer_or_an_editor_adds_one(new_client: NewWindow) -> None:

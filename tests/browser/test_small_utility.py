@@ -97,8 +97,8 @@ def test_two_people_open_the_portal_and_one_decides_alone(
     work_through_checklist(kari)
     join(mahtte, phones.link_to(MAHTTE, set()), "Máhtte Čáhppes")
     look(mahtte.page, "small-checklist-390")
-    kari.press("Åpne portalen nå")
-    kari.page.wait_for_url(f"{kari.url}/")
+    kari.press("Åpne portalen likevel")  # it has no backup yet
+    kari.page.wait_for_url(f"{kari.url}/i-dag")
     look(kari.page, "small-queue")
     assert len(pages) <= 15, pages
     mahtte.page.close()

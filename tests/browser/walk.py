@@ -133,7 +133,6 @@ FIRM = (
     "/sjekk-innmaling",
     "/palegg",
     "/velkommen",
-    "/velkommen?steg=3",
     "/min-side",
     "/min-side/aktivitet",
     "/min-side/kalender",

@@ -44,7 +44,6 @@ async def show_owner_page(request: Request, caller: Public, secret: str) -> Resp
         "contractor/owner.html",
         case=_without_shielded(case, shielded),
         shielded=shielded,
-        has_own_contact=True,
     )
 
 

@@ -45,6 +45,11 @@ def open_session(response: Response, opened: OpenedSession) -> None:
     _remove(response, ATTEMPT)
 
 
+def set_language(response: Response, language: str) -> None:
+    """Set the language of the pages that this browser shows without a session."""
+    response.set_cookie(LANGUAGE, language, max_age=365 * 24 * 3600, httponly=True, samesite="lax")
+
+
 def set_device(response: Response, known_as: str) -> None:
     """Set the device cookie, which is used to detect logins from new browsers and grants no
     access.

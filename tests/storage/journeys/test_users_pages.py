@@ -21,6 +21,16 @@ def test_erasure_is_guarded_against_mistakes(new_tab):
     assert "siste administratoren" in person.press("Slett brukeren min").text(".summary")
 
 
+def test_an_invitation_opens_in_its_language(new_tab, firm_admin, phones):
+    email = "english@nytt.example"
+    firm_admin.post("/firm/invitations", {"email": email, "roles": ["reader"], "language": "en"})
+    tab = new_tab(None, phones.link_to(email, set()))
+
+    assert tab.one("html")["lang"] == "en"
+    assert tab.one("main input[name=language][checked]")["value"] == "en"
+    assert tab.open("/logg-inn").one("html")["lang"] == "en"
+
+
 def test_user_in_two_firms_switches_firm(new_tab, phones):
     def invitation_from(account):
         inviter, seen = new_tab(account, "/brukere"), phones.ids(EMAIL)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from fastapi import Request, Response
@@ -26,9 +27,20 @@ router = shared_pages()
 
 @router.get("/invitasjon/{token}")
 async def show_invitation(request: Request, caller: Public, token: str) -> Response:
-    """Show the invitation and the ways to accept it."""
+    """Show the invitation and the ways to accept it.
+
+    The link in a mail opens in the language that the inviter chose instead of the default. The
+    visitor can then switch it, as on any page.
+    """
     offered = await caller.call(OpenInvitationLink(token=token, caller=caller.origin))
-    return await page(request, caller, "shared/invitation.html", offered=offered, token=token)
+    is_from_mail = (
+        request.method == "GET" and request.headers.get("sec-fetch-site") != "same-origin"
+    )
+    if is_from_mail and offered.language != "nb" and not caller.session:
+        caller = replace(caller, language=offered.language)
+    response = await page(request, caller, "shared/invitation.html", offered=offered, token=token)
+    cookies.set_language(response, caller.language)
+    return response
 
 
 @router.post("/invitasjon/{token}")

@@ -22,7 +22,6 @@ from services.identity.contract.operations.privacy import EraseMe
 from services.identity.contract.operations.sessions import ActFor
 
 router = shared_pages()
-LANGUAGE_COOKIE_SECONDS = 365 * 24 * 3600
 
 
 @router.get("/min-side")
@@ -50,14 +49,7 @@ async def choose_language(request: Request, caller: Public) -> Response:
         await or_none(submit(request, caller, UpdateMe, language=language))
         gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = redirect(local_path(form.text("til")))
-    response.set_cookie(
-        cookies.LANGUAGE,
-        language,
-        max_age=LANGUAGE_COOKIE_SECONDS,
-        httponly=True,
-        samesite="lax",
-        path="/",
-    )
+    cookies.set_language(response, language)
     return response
 
 

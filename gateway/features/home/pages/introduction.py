@@ -1,10 +1,8 @@
-"""The onboarding steps that are shown once to a portal's new users."""
+"""A short introduction to the portal, which the help page links to."""
 
 from __future__ import annotations
 
-from typing import Annotated
-
-from fastapi import Query, Request, Response
+from fastapi import Request, Response
 
 from gateway.platform.session import SignedIn
 from gateway.platform.session.check import SessionCheck
@@ -19,16 +17,14 @@ PATH = "/velkommen"
 
 
 @router.get(PATH)
-async def show_introduction(
-    request: Request, caller: SignedIn, steg: Annotated[int, Query(ge=1, le=3)] = 1
-) -> Response:
-    """Show an onboarding step. A new user's first page embeds one and loads the next here."""
-    return await page(request, caller, "shared/introduction.html", step=steg)
+async def show_introduction(request: Request, caller: SignedIn) -> Response:
+    """Show what the portal is for, where the user's work is, and where to get help."""
+    return await page(request, caller, "shared/introduction.html")
 
 
 @router.post(PATH)
 async def end_introduction(request: Request, caller: SignedIn) -> Response:
-    """Mark the onboarding as finished or skipped, and redirect to the home page."""
+    """Mark the introduction as read, and redirect to the home page."""
     await submit(request, caller, EndIntroduction)
     gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return redirect(HOME_PAGES[caller.portal])

@@ -128,6 +128,7 @@ def open_invitation_link(request: OpenInvitationLink, work: Work) -> OpenInvitat
         expires_at=invitation.expires_at,
         has_account=people.find_by_email(work.session, invitation.email) is not None,
         hint=mask_phone(invitation.mobile) if invitation.mobile else "",
+        language=invitation.language,
     )
 
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Literal
 
 from services.chassis.messages import Message
-from services.identity.contract.types.enums import FirmRole, Portal, StaffRole
+from services.identity.contract.types.enums import FirmRole, Language, Portal, StaffRole
 from services.identity.contract.types.users import AccountWarning
 
 InvitationState = Literal["open", "undelivered", "accepted", "withdrawn", "expired"]
@@ -53,6 +53,7 @@ class OpenInvitation(Message):
     """Whether the address has an account, whose owner must log in to accept."""
     hint: str
     """The masked mobile number that a code was sent to; empty if none has been sent."""
+    language: Language = "nb"
 
 
 class JoiningStep(Message):

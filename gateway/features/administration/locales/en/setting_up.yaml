@@ -69,6 +69,8 @@ ready:
   unknown: Could not be checked just now.
   on_server: "On the server:"
   continue: Continue setting up
+  open_anyway: Open the portal anyway
+  still_missing: Something that is required is still missing. See the list above before you open.
   open_now: Open the portal now
   save: Save and continue
   more_options: More options

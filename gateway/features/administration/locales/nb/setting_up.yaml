@@ -69,6 +69,8 @@ ready:
   unknown: Kunne ikke sjekkes nå.
   on_server: "På serveren:"
   continue: Fortsett med oppsettet
+  open_anyway: Åpne portalen likevel
+  still_missing: Noe som må på plass, mangler fortsatt. Se listen over før du åpner.
   open_now: Åpne portalen nå
   save: Lagre og gå videre
   more_options: Flere valg

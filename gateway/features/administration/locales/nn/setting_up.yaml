@@ -69,6 +69,8 @@ ready:
   unknown: Kunne ikkje sjekkast no.
   on_server: "På serveren:"
   continue: Hald fram med oppsettet
+  open_anyway: Opne portalen likevel
+  still_missing: Noko som må på plass, manglar framleis. Sjå lista over før du opnar.
   open_now: Opne portalen no
   save: Lagre og gå vidare
   more_options: Fleire val

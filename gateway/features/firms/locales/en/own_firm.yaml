@@ -1,5 +1,6 @@
 # A firm's own profile, utilities and qualifications.
 own_firm:
+  for_developers: "For developers:"
   name_waits: The new name is awaiting approval. Until then, your name is {name}.
   professions_wait: "The new trades are awaiting approval. Until then, you are registered for: {professions}."
   title: Your firm

@@ -1,5 +1,6 @@
 # A firm's own profile, utilities and qualifications.
 own_firm:
+  for_developers: "For utviklere:"
   name_waits: Det nye navnet venter på godkjenning. Fram til da heter dere {name}.
   professions_wait: 'Nye fagområder venter på godkjenning. Fram til da er dere registrert med: {professions}.'
   title: Foretaket

@@ -1,5 +1,6 @@
 # A firm's own profile, utilities and qualifications.
 own_firm:
+  for_developers: "For utviklarar:"
   name_waits: Det nye namnet ventar på godkjenning. Fram til då heiter de {name}.
   professions_wait: 'Nye fagområde ventar på godkjenning. Fram til då er de registrerte med: {professions}.'
   title: Føretaket

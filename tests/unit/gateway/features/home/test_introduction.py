@@ -2,44 +2,28 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 import pytest
 from httpx import AsyncClient
 
 from services.cases.contract.operations.overview import GetOverview
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
-from services.chassis import clock
-from services.identity.contract.operations.sessions import CheckSession
-from services.identity.contract.types.login import CheckedSession
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_cookie
 
 pytestmark = pytest.mark.anyio
 
 
-@pytest.mark.parametrize(
-    ("is_new", "address", "shown"),
-    [(True, "/saker", True), (True, "/hjelp", False), (False, "/saker", False)],
-)
-async def test_introduction_is_shown_only_to_new_users_on_the_start_page(
-    client: AsyncClient, bus: Bus, address: str, *, is_new: bool, shown: bool
+async def test_the_introduction_is_reached_from_the_help_page(
+    client: AsyncClient, bus: Bus
 ) -> None:
-    later = clock.now() + timedelta(hours=1)
-    session = CheckedSession(
-        token="token",
-        actor=KARI,
-        session_id=KARI.session_id,
-        portal="contractor",
-        idle_until=later,
-        ends_at=later,
-        introduce=is_new,
-    )
-    bus.answer(CheckSession, session)
+    bus.open_session("kari", KARI)
     bus.answer(ListCases, CasePage(items=[]))
-    page = await client.get(address, headers=by_cookie("kari"))
-    assert (page.status_code, "wrap introduction" in page.text) == (200, shown)
+    pages = {x: (await client.get(x, headers=by_cookie("kari"))).text for x in ("/saker", "/hjelp")}
+
+    for link in ("/velkommen", "/nytt"):
+        assert [x for x, page in pages.items() if f'href="{link}"' in page] == ["/hjelp"]
+    assert "Står du fast?" in (await client.get("/velkommen", headers=by_cookie("kari"))).text
 
 
 @pytest.mark.parametrize(("query", "asked"), [("", 1), ("?q=storgata", 0), ("?cursor=next", 0)])

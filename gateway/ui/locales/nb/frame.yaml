@@ -28,7 +28,7 @@ idle:
   go_on: Fortsett
 list:
   searched_for: "Ingen saker passer med det du skrev. Her er treffene på «{found}»."
-  found_in_message: "Fra en melding:"
+  found_in_message: "Fra en beskjed:"
   found_in: "Fra skjemaet:"
   search_all: "Søk i alle saker"
   search: Søk

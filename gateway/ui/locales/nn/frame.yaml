@@ -28,7 +28,7 @@ idle:
   go_on: Hald fram
 list:
   searched_for: "Ingen saker passar med det du skreiv. Her er treffa på «{found}»."
-  found_in_message: "Frå ei melding:"
+  found_in_message: "Frå ein beskjed:"
   found_in: "Frå skjemaet:"
   search_all: "Søk i alle saker"
   search: Søk

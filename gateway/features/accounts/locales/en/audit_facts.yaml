@@ -72,8 +72,8 @@ audit:
     direction: Direction
     dropped: Removed
     due_at: Due
-    duties: Remaining obligations
-    duties_open: Open obligations
+    duties: Remaining tasks
+    duties_open: Open tasks
     duty_phone: Duty phone
     email: Email
     emails: Email addresses

@@ -1,5 +1,5 @@
 activity:
   title: Det du har gjort
-  lead: Det du har gjort i saker, dokumenter og meldinger her, det nyeste først.
+  lead: Det du har gjort i saker, dokumenter og beskjeder her, det nyeste først.
   account: Innlogginger og endringer av brukeren din
   none: Du har ikke gjort noe her ennå.

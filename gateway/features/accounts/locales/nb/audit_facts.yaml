@@ -72,8 +72,8 @@ audit:
     direction: Retning
     dropped: Fjernet
     due_at: Frist
-    duties: Plikter som gjenstår
-    duties_open: Åpne plikter
+    duties: Oppgaver som gjenstår
+    duties_open: Åpne oppgaver
     duty_phone: Vakttelefon
     email: E-post
     emails: E-postadresser

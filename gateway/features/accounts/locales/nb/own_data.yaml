@@ -66,7 +66,7 @@ own_data:
   export: Last ned opplysningene om deg
   export_words: "Du får én fil med alt portalen har om deg: profil, tilganger, innlogginger og sporing, og dessuten"
   kept:
-    cases: "Saker: meldinger du har skrevet og lest, det du har sendt inn og lagret, og visningene dine."
+    cases: "Saker: beskjeder du har skrevet og lest, det du har sendt inn og lagret, og visningene dine."
     documents: "Dokumenter: filene du har sendt inn, og hvilke du har åpnet. Selve filene ligger på sakene."
     notify: "Meldinger: det som er sendt deg, med adressen det gikk til."
     seminars: Påmeldinger til fagdager og det du har sagt om dem.

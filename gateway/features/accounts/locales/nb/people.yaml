@@ -53,8 +53,8 @@ users:
   remove_yes: Ja, fjern brukeren
 role_help:
   firm_admin: Inviterer og sperrer brukere, endrer foretakets opplysninger.
-  applicant: Sender inn saker, svarer på mangelbrev og skriver meldinger.
-  field_worker: Leser foretakets saker, legger ved filer og skriver meldinger.
+  applicant: Sender inn saker, svarer på mangelbrev og skriver beskjeder.
+  field_worker: Leser foretakets saker, legger ved filer og skriver beskjeder.
   reader: Leser foretakets saker.
   caseworker: Behandler saker.
   approver: Fatter vedtak.

@@ -156,8 +156,8 @@ trail:
     link_issued: Lenke sendt
     login_refused_unknown: Innlogging avvist, ukjent adresse
     login_refused: Innlogging avvist
-    message_sent: Melding sendt
-    messages_waiting: Varslet om uleste meldinger
+    message_sent: Beskjed sendt
+    messages_waiting: Varslet om uleste beskjeder
     mobile_enrolled: Mobilnummer registrert
     new_application_needed: Ny søknad kreves
     news_published: Nyhet publisert

@@ -1,5 +1,5 @@
 activity:
   title: Det du har gjort
-  lead: Det du har gjort i saker, dokument og meldingar her, det nyaste først.
+  lead: Det du har gjort i saker, dokument og beskjedar her, det nyaste først.
   account: Innloggingar og endringar av brukaren din
   none: Du har ikkje gjort noko her enno.

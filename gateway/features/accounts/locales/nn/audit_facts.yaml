@@ -72,8 +72,8 @@ audit:
     direction: Retning
     dropped: Fjerna
     due_at: Frist
-    duties: Plikter som står att
-    duties_open: Opne plikter
+    duties: Oppgåver som står att
+    duties_open: Opne oppgåver
     duty_phone: Vakttelefon
     email: E-post
     emails: E-postadresser

@@ -66,7 +66,7 @@ own_data:
   export: Last ned opplysningane om deg
   export_words: "Du får éi fil med alt portalen har om deg: profil, tilgangar, innloggingar og sporing, og dessutan"
   kept:
-    cases: "Saker: meldingar du har skrive og lese, det du har sendt inn og lagra, og visingane dine."
+    cases: "Saker: beskjedar du har skrive og lese, det du har sendt inn og lagra, og visingane dine."
     documents: "Dokument: filene du har sendt inn, og kva for nokre du har opna. Sjølve filene ligg på sakene."
     notify: "Meldingar: det som er sendt deg, med adressa det gjekk til."
     seminars: Påmeldingar til fagdagar og det du har sagt om dei.

@@ -53,8 +53,8 @@ users:
   remove_yes: Ja, fjern brukaren
 role_help:
   firm_admin: Inviterer og sperrar brukarar, endrar opplysningane til føretaket.
-  applicant: Sender inn saker, svarer på mangelbrev og skriv meldingar.
-  field_worker: Les sakene til føretaket, legg ved filer og skriv meldingar.
+  applicant: Sender inn saker, svarer på mangelbrev og skriv beskjedar.
+  field_worker: Les sakene til føretaket, legg ved filer og skriv beskjedar.
   reader: Les sakene til føretaket.
   caseworker: Behandlar saker.
   approver: Gjer vedtak.

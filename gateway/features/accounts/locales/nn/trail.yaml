@@ -156,8 +156,8 @@ trail:
     link_issued: Lenkje send
     login_refused_unknown: Innlogging avvist, ukjend adresse
     login_refused: Innlogging avvist
-    message_sent: Melding send
-    messages_waiting: Varsla om ulesne meldingar
+    message_sent: Beskjed send
+    messages_waiting: Varsla om ulesne beskjedar
     mobile_enrolled: Mobilnummer registrert
     new_application_needed: Ny søknad trengst
     news_published: Nyhende publisert

@@ -195,7 +195,7 @@ type_editor:
     appeal_body: "Appeal body"
     appeal_weeks: "Weeks to appeal"
     quick: "The one-page form"
-    work: "Orders, documentation and obligations after approval"
+    work: "Orders, documentation and tasks after approval"
     rules: "Checks across answers"
     steps: "The steps"
     minimum: "Lowest value"

@@ -6,7 +6,7 @@ type_sections:
   applies_when: Applies when the answer is
   applies_if: Applies when “{question}” is {answers}
   save_and_stay: Save and continue here
-  removes_work: Final documentation, obligations and work reported as done are removed too.
+  removes_work: Final documentation, tasks and work reported as done are removed too.
   is_answered: "{name} (answered)"
   meaning:
     statement: A statement
@@ -21,7 +21,7 @@ type_sections:
     quick: The one-page form
     work: Work after approval
     documentation: Final documentation
-    duties: Obligations
+    duties: Tasks
     reported_done: Work reported as done
   help:
     approval: Governs the receipt, deadlines and letters. The first that fits applies. If none does, it is a permit to build that the work must wait for.
@@ -36,7 +36,7 @@ type_sections:
     decision: Chosen answers
     work: Orders, deadline and urgent work
     documentation: Your own item
-    duties: Your own obligation
+    duties: Your own task
   rule:
     waited: The date is at least a number of days ago
     recent: The date is at most a number of days ago
@@ -88,7 +88,7 @@ type_sections:
     counted_from: Or on this date, if it is later
     due_months: Months until the first due date
     due_weeks: Additional weeks
-    is_the_work: Is the obligation fulfilled when the work is reported complete?
+    is_the_work: Is the task done when the work is reported complete?
     every_months: Months between repetitions
     number: A number that the firm must report
     date: The date of the work

@@ -20,7 +20,7 @@ field:
   case_not_yours: Dere har ikke rett til å endre denne saken. Be foretaket som søkte, om å gjøre det.
   case_not_main: Oppgi nummeret på hovedsaken, ikke på en dispensasjon eller reviderte planer.
   case_of_other_type: Saken gjelder en annen slags tillatelse. Kontroller saksnummeret.
-  case_not_decided: Det er ikke gjort vedtak i saken, eller vedtaket er allerede påklaget. En klage til sendes som melding i den saken.
+  case_not_decided: Det er ikke gjort vedtak i saken, eller vedtaket er allerede påklaget. En klage til sendes som beskjed i den saken.
 catalogue:
   closes: "Åpen {day}"
   utility_opens: "Portalen åpner for nye saker {day}"

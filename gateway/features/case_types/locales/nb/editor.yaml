@@ -195,7 +195,7 @@ type_editor:
     appeal_body: "Klageinstans"
     appeal_weeks: "Klagefrist i uker"
     quick: "Skjemaet på én side"
-    work: "Bestillinger, dokumentasjon og plikter etter godkjenning"
+    work: "Bestillinger, dokumentasjon og oppgaver etter godkjenning"
     rules: "Kontroller av svarene"
     steps: "Stegene"
     minimum: "Minste verdi"

@@ -6,7 +6,7 @@ type_sections:
   applies_when: Gjelder når svaret er
   applies_if: Gjelder når «{question}» er {answers}
   save_and_stay: Lagre og fortsett her
-  removes_work: Sluttdokumentasjon, plikter og arbeid som meldes ferdig, fjernes også.
+  removes_work: Sluttdokumentasjon, oppgaver og arbeid som meldes ferdig, fjernes også.
   is_answered: "{name} (besvart)"
   meaning:
     statement: En uttalelse
@@ -21,7 +21,7 @@ type_sections:
     quick: Skjemaet på én side
     work: Arbeid etter godkjenning
     documentation: Sluttdokumentasjon
-    duties: Plikter
+    duties: Oppgaver
     reported_done: Arbeid som meldes ferdig
   help:
     approval: Styrer kvittering, frister og brev. Den første som passer, gjelder. Passer ingen, er det en tillatelse til å bygge som arbeidet må vente på.
@@ -36,7 +36,7 @@ type_sections:
     decision: Valgte svar
     work: Bestillinger, frist og hastearbeid
     documentation: Eget krav
-    duties: Egen plikt
+    duties: Egen oppgave
   rule:
     waited: Datoen er minst et antall dager tilbake
     recent: Datoen er høyst et antall dager tilbake
@@ -88,7 +88,7 @@ type_sections:
     counted_from: Eller fra denne datoen, hvis den er senere
     due_months: Måneder til første frist
     due_weeks: Uker i tillegg
-    is_the_work: Er plikten oppfylt når arbeidet meldes ferdig?
+    is_the_work: Er oppgaven utført når arbeidet meldes ferdig?
     every_months: Måneder mellom hver gjentakelse
     number: Tall som foretaket skal oppgi
     date: Datoen arbeidet ble gjort

@@ -20,7 +20,7 @@ field:
   case_not_yours: De har ikkje rett til å endre denne saka. Be føretaket som søkte, om å gjere det.
   case_not_main: Oppgi nummeret på hovudsaka, ikkje på ein dispensasjon eller reviderte planar.
   case_of_other_type: Saka gjeld eit anna slag løyve. Kontroller saksnummeret.
-  case_not_decided: Det er ikkje gjort vedtak i saka, eller vedtaket er alt påklaga. Ei klage til sender du som melding i den saka.
+  case_not_decided: Det er ikkje gjort vedtak i saka, eller vedtaket er alt påklaga. Ei klage til sender du som beskjed i den saka.
 catalogue:
   closes: "Open {day}"
   utility_opens: "Portalen opnar for nye saker {day}"

@@ -195,7 +195,7 @@ type_editor:
     appeal_body: "Klageinstans"
     appeal_weeks: "Klagefrist i veker"
     quick: "Skjemaet på éi side"
-    work: "Bestillingar, dokumentasjon og plikter etter godkjenning"
+    work: "Bestillingar, dokumentasjon og oppgåver etter godkjenning"
     rules: "Kontrollar av svara"
     steps: "Stega"
     minimum: "Minste verdi"

@@ -6,7 +6,7 @@ type_sections:
   applies_when: Gjeld når svaret er
   applies_if: Gjeld når «{question}» er {answers}
   save_and_stay: Lagre og hald fram her
-  removes_work: Sluttdokumentasjon, plikter og arbeid som blir meldt ferdig, blir òg fjerna.
+  removes_work: Sluttdokumentasjon, oppgåver og arbeid som blir meldt ferdig, blir òg fjerna.
   is_answered: "{name} (svart på)"
   meaning:
     statement: Ei fråsegn
@@ -21,7 +21,7 @@ type_sections:
     quick: Skjemaet på éi side
     work: Arbeid etter godkjenning
     documentation: Sluttdokumentasjon
-    duties: Plikter
+    duties: Oppgåver
     reported_done: Arbeid som blir meldt ferdig
   help:
     approval: Styrer kvittering, fristar og brev. Den første som passar, gjeld. Passar ingen, er det eit løyve til å byggje som arbeidet må vente på.
@@ -36,7 +36,7 @@ type_sections:
     decision: Valde svar
     work: Bestillingar, frist og hastearbeid
     documentation: Eige krav
-    duties: Eiga plikt
+    duties: Eiga oppgåve
   rule:
     waited: Datoen er minst eit tal dagar tilbake
     recent: Datoen er høgst eit tal dagar tilbake
@@ -88,7 +88,7 @@ type_sections:
     counted_from: Eller frå denne datoen, dersom han er seinare
     due_months: Månader til første frist
     due_weeks: Veker i tillegg
-    is_the_work: Er plikta oppfylt når arbeidet blir meldt ferdig?
+    is_the_work: Er oppgåva utført når arbeidet blir meldt ferdig?
     every_months: Månader mellom kvar gjentaking
     number: Tal som føretaket skal oppgi
     date: Datoen arbeidet vart gjort

@@ -90,7 +90,7 @@ effects:
   words:
     release_hold: The firms can again report the start and order work, by the approved plans.
     end_permit: For a permit that is no longer in use, as when a separator is removed. The duty to report ends. If the applicant disagrees, reverse the decision instead.
-    restore_permit: The obligations return with their original deadlines. Cancelled orders must be placed again.
+    restore_permit: The tasks return with their original deadlines. Cancelled orders must be placed again.
     drop_reversal: The decision stands, and the applicant is notified.
 drawings:
   current: Current drawings

@@ -21,7 +21,7 @@ start:
 cases:
   news: New since your last visit
 filter:
-  fitter: Fitter
+  fitter: Person responsible
   task: Task
   title: Filter, sort and download
   type: Case type

@@ -34,7 +34,7 @@ status:
   received: Mottatt
   in_progress: Under behandling
   information_requested: Mangler opplysninger
-  supplemented: Ettersendt
+  supplemented: Svar levert
   awaiting_approval: Til godkjenning
   approved: Godkjent
   approved_with_conditions: Godkjent med vilkår

@@ -1,20 +1,20 @@
 dialogue:
   by_mail: Kom på e-post
-  title: Meldinger
-  older: Se eldre meldinger
-  older_title: Eldre meldinger
-  away: Meldingene kan ikke hentes akkurat nå. Last siden på nytt om litt.
+  title: Beskjeder
+  older: Se eldre beskjeder
+  older_title: Eldre beskjeder
+  away: Beskjedene kan ikke hentes akkurat nå. Last siden på nytt om litt.
   none:
-    contractor: Ingen meldinger ennå. Lurer dere på noe, skriv til saksbehandleren her.
-    operator: Ingen meldinger ennå.
+    contractor: Ingen beskjeder ennå. Lurer dere på noe, skriv til saksbehandleren her.
+    operator: Ingen beskjeder ennå.
   utility: Vannverket
-  new: Ny melding
+  new: Ny beskjed
   file: Vedlegg
   read_by: Lest av
   unread:
-    one: '{count} ulest melding'
-    other: '{count} uleste meldinger'
-  kind_label: Hva slags melding?
+    one: '{count} ulest beskjed'
+    other: '{count} uleste beskjeder'
+  kind_label: Hva slags beskjed?
   kind:
     question: Spørsmål
     answer: Svar
@@ -24,9 +24,9 @@ dialogue:
   write:
     contractor: Skriv til {utility}
     operator: Skriv til foretaket
-  help: Skal dere svare på et mangelbrev, gjør det under mangelbrevet. Meldinger kan sendes også når innsending er stengt.
+  help: Skal dere svare på et mangelbrev, gjør det under mangelbrevet. Beskjeder kan sendes også når innsending er stengt.
   files: Vedlegg
-  send: Send melding
+  send: Send beskjed
 field:
   not_in_notes: Et internt notat kan ikke ha vedlegg.
 sent_message:

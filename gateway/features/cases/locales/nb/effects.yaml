@@ -89,8 +89,8 @@ effects:
   continues: Bygger på {number}
   words:
     release_hold: Foretakene kan igjen melde oppstart og bestille arbeid, etter planene som er godkjent.
-    end_permit: For en tillatelse som ikke er i bruk lenger, som når en utskiller er fjernet. Plikten til å rapportere faller bort. Er søkeren uenig, må vedtaket omgjøres i stedet.
-    restore_permit: Pliktene kommer tilbake med de opprinnelige fristene. Avlyste bestillinger må bestilles på nytt.
+    end_permit: For en tillatelse som ikke er i bruk lenger, som når en utskiller er fjernet. Kravet om å rapportere faller bort. Er søkeren uenig, må vedtaket omgjøres i stedet.
+    restore_permit: Oppgavene kommer tilbake med de opprinnelige fristene. Avlyste bestillinger må bestilles på nytt.
     drop_reversal: Vedtaket står, og søkeren får beskjed.
 drawings:
   current: Tegningene som gjelder
@@ -131,7 +131,7 @@ reversal:
     heard: Søkeren har alt uttalt seg, eller hatt tid til det
     urgent: Omgjøringen kan ellers komme for sent
     no_address: Søkeren har ingen kjent adresse
-  announced: Vi vurderer å omgjøre vedtaket. Det gjelder inntil videre. Søkeren kan uttale seg i en melding til og med {day}.
+  announced: Vi vurderer å omgjøre vedtaket. Det gjelder inntil videre. Søkeren kan uttale seg i en beskjed til og med {day}.
   comments_ended: Vi vurderer å omgjøre vedtaket. Det gjelder inntil videre. Fristen for å uttale seg var {day}.
   announced_staff: Søkeren er varslet om omgjøring, og kan uttale seg til og med {day}.
   reversed: Vedtaket ble omgjort {day}.

@@ -140,7 +140,7 @@ appeals:
   text: Hva klager dere på, og hva vil dere ha endret?
   text_help: Skriv hvorfor dere mener vedtaket er feil.
   files: Vedlegg
-  files_later: Har dere vedlegg, sender dere dem i en melding på saken når klagen er sendt.
+  files_later: Har dere vedlegg, sender dere dem i en beskjed på saken når klagen er sendt.
   late_words: Klagefristen var {day}. Dere kan likevel klage, og vi avgjør om klagen blir behandlet.
   in_time_words: Klagefristen er {day}.
   work_goes_on: Tillatelsen gjelder mens vi behandler klagen, så dere kan arbeide videre. Meld arbeidet ferdig når klagen er avgjort.

@@ -17,7 +17,7 @@ objections:
     opinion_answered: Uttalelse er gitt
     opinion_open: Venter på uttalelse
     firm_suspended: Foretaket er sperret
-    unread_message: Ulest melding fra foretaket
+    unread_message: Ulest beskjed fra foretaket
     supplement: Ettersendt av søkeren
     survey_differs: Avvik i innmålingen
     survey_pending: Innmålingen er ikke sammenlignet ennå
@@ -25,7 +25,7 @@ field:
   opinion_answered: En annen enhet har uttalt seg. Les uttalelsen i saken, og bekreft.
   opinion_open: Saken venter på en uttalelse. Bekreft i saken hvis du ikke vil vente.
   firm_suspended: Foretaket er sperret. Bekreft i saken hvis du vil gå videre likevel.
-  unread_message: Foretaket har sendt en melding. Les den i saken, og bekreft.
+  unread_message: Foretaket har sendt en beskjed. Les den i saken, og bekreft.
   supplement: Søkeren har sendt mer til saken. Les det i saken, og bekreft.
   survey_differs: Innmålingen avviker fra tillatelsen. Se avvikene i saken, og bekreft.
   survey_pending: Innmålingen er ikke sammenlignet med tillatelsen ennå. Vent litt, eller bekreft.

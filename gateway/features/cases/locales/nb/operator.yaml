@@ -41,7 +41,7 @@ freezes:
   plan: Planlegg nedetid
   blocks: Hva stenges?
   reason: Årsak
-  emergency: Akutte hendelser, klager og meldinger stenges aldri.
+  emergency: Akutte hendelser, klager og beskjeder stenges aldri.
   announce: Varsles fra
   announce_help: 'Tomt felt: med en gang.'
 desk:

@@ -21,7 +21,7 @@ start:
 cases:
   news: Nytt siden sist
 filter:
-  fitter: Montør
+  fitter: Fagansvarlig
   task: Oppgave
   title: Filtrer, sorter og last ned
   type: Sakstype

@@ -10,7 +10,7 @@ parties:
   right_label: Hva kan de gjøre?
   right_of:
     read: Lese saken og dokumentene
-    contribute: Lese, sende filer og meldinger, svare på mangelbrev, bestille arbeid og melde start og ferdig
+    contribute: Lese, sende filer og beskjeder, svare på mangelbrev, bestille arbeid og melde start og ferdig
   waiting: Venter på svar
   contact: Kontaktperson
   no_contact: Ingen er valgt ennå

@@ -11,7 +11,7 @@ next:
     decide: 'Forslaget venter på deg: fatt vedtak, eller send det tilbake.'
 decision:
   news_since: Søkeren har sendt noe nytt etter at forslaget ble skrevet.
-  see_messages: Se meldingene
+  see_messages: Se beskjedene
   returned: '{name} sendte forslaget tilbake'
 take_over:
   title: Overta saken fra {name}
@@ -26,8 +26,8 @@ dialogue:
   send_to_firm: Send til foretaket
 question:
   open: Ubesvart spørsmål
-  for_firm: Vi har spurt dere om noe. Svar under Meldinger.
-  delay: Klageren ber om at vedtaket ikke settes i verk før klagen er avgjort (forvaltningsloven §[deferral]). Svar i en melding.
+  for_firm: Vi har spurt dere om noe. Svar under Beskjeder.
+  delay: Klageren ber om at vedtaket ikke settes i verk før klagen er avgjort (forvaltningsloven §[deferral]). Svar i en beskjed.
   asked: Foretaket har stilt et spørsmål, og venter på svar.
   read: Les og svar
   settle: Trenger ikke svar
@@ -35,7 +35,7 @@ question:
 timeline:
   take_back_proposal: Forslaget er tatt tilbake
   settle_question: Spørsmål er avklart
-  message: Ny melding
+  message: Ny beskjed
   note: Nytt internt notat
   save_form: Utkastet er endret
   prepare_letter: Utkast til mangelbrev lagret

@@ -6,7 +6,7 @@ trail:
 field:
   mention_ambiguous: "Navnet etter @ passer på flere: {names}. Skriv hele navnet."
 workbench:
-  side: "Fakta, meldinger og saksgang"
+  side: "Fakta, beskjeder og saksgang"
   present: "Har også saken åpen: {names}"
   finished: "Ferdig med {number}. Status: {status}."
   this_is_next: "Dette er neste sak."

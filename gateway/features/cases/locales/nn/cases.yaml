@@ -34,7 +34,7 @@ status:
   received: Motteken
   in_progress: Under behandling
   information_requested: Manglar opplysningar
-  supplemented: Ettersend
+  supplemented: Svar levert
   awaiting_approval: Til godkjenning
   approved: Godkjend
   approved_with_conditions: Godkjend med vilkår

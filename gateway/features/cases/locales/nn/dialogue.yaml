@@ -1,20 +1,20 @@
 dialogue:
   by_mail: Kom på e-post
-  title: Meldingar
-  older: Sjå eldre meldingar
-  older_title: Eldre meldingar
-  away: Meldingane kan ikkje hentast akkurat no. Last sida på nytt om litt.
+  title: Beskjedar
+  older: Sjå eldre beskjedar
+  older_title: Eldre beskjedar
+  away: Beskjedane kan ikkje hentast akkurat no. Last sida på nytt om litt.
   none:
-    contractor: Ingen meldingar enno. Lurer de på noko, skriv til saksbehandlaren her.
-    operator: Ingen meldingar enno.
+    contractor: Ingen beskjedar enno. Lurer de på noko, skriv til saksbehandlaren her.
+    operator: Ingen beskjedar enno.
   utility: Vassverket
-  new: Ny melding
+  new: Ny beskjed
   file: Vedlegg
   read_by: Lesen av
   unread:
-    one: '{count} ulesen melding'
-    other: '{count} ulesne meldingar'
-  kind_label: Kva slags melding?
+    one: '{count} ulesen beskjed'
+    other: '{count} ulesne beskjedar'
+  kind_label: Kva slags beskjed?
   kind:
     question: Spørsmål
     answer: Svar
@@ -24,9 +24,9 @@ dialogue:
   write:
     contractor: Skriv til {utility}
     operator: Skriv til føretaket
-  help: Skal de svare på eit mangelbrev, gjer det under mangelbrevet. Meldingar kan sendast òg når innsending er stengd.
+  help: Skal de svare på eit mangelbrev, gjer det under mangelbrevet. Beskjedar kan sendast òg når innsending er stengd.
   files: Vedlegg
-  send: Send melding
+  send: Send beskjed
 field:
   not_in_notes: Eit internt notat kan ikkje ha vedlegg.
 sent_message:

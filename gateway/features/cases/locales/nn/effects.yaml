@@ -89,8 +89,8 @@ effects:
   continues: Byggjer på {number}
   words:
     release_hold: Føretaka kan igjen melde oppstart og bestille arbeid, etter planane som er godkjende.
-    end_permit: For eit løyve som ikkje er i bruk lenger, som når ein utskiljar er fjerna. Plikta til å rapportere fell bort. Er søkjaren usamd, må vedtaket gjerast om i staden.
-    restore_permit: Pliktene kjem tilbake med dei opphavlege fristane. Avlyste bestillingar må bestillast på nytt.
+    end_permit: For eit løyve som ikkje er i bruk lenger, som når ein utskiljar er fjerna. Kravet om å rapportere fell bort. Er søkjaren usamd, må vedtaket gjerast om i staden.
+    restore_permit: Oppgåvene kjem tilbake med dei opphavlege fristane. Avlyste bestillingar må bestillast på nytt.
     drop_reversal: Vedtaket står, og søkjaren får beskjed.
 drawings:
   current: Teikningane som gjeld
@@ -131,7 +131,7 @@ reversal:
     heard: Søkjaren har alt uttalt seg, eller hatt tid til det
     urgent: Omgjeringa kan elles kome for seint
     no_address: Søkjaren har inga kjend adresse
-  announced: Vi vurderer å gjere om vedtaket. Det gjeld inntil vidare. Søkjaren kan uttale seg i ei melding til og med {day}.
+  announced: Vi vurderer å gjere om vedtaket. Det gjeld inntil vidare. Søkjaren kan uttale seg i ein beskjed til og med {day}.
   comments_ended: Vi vurderer å gjere om vedtaket. Det gjeld inntil vidare. Fristen for å uttale seg var {day}.
   announced_staff: Søkjaren er varsla om omgjering, og kan uttale seg til og med {day}.
   reversed: Vedtaket vart gjort om {day}.

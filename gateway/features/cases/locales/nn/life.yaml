@@ -140,7 +140,7 @@ appeals:
   text: Kva klagar de på, og kva vil de ha endra?
   text_help: Skriv kvifor de meiner vedtaket er feil.
   files: Vedlegg
-  files_later: Har de vedlegg, sender de dei i ei melding på saka når klaga er send.
+  files_later: Har de vedlegg, sender de dei i ein beskjed på saka når klaga er send.
   late_words: Klagefristen var {day}. De kan likevel klage, og vi avgjer om klaga blir handsama.
   in_time_words: Klagefristen er {day}.
   work_goes_on: Løyvet gjeld medan vi handsamar klaga, så de kan arbeide vidare. Meld arbeidet ferdig når klaga er avgjord.

@@ -17,7 +17,7 @@ objections:
     opinion_answered: Uttale er gitt
     opinion_open: Ventar på uttale
     firm_suspended: Føretaket er sperra
-    unread_message: Ulesen melding frå føretaket
+    unread_message: Ulesen beskjed frå føretaket
     supplement: Ettersendt av søkjaren
     survey_differs: Avvik i innmålinga
     survey_pending: Innmålinga er ikkje samanlikna enno
@@ -25,7 +25,7 @@ field:
   opinion_answered: Ei anna eining har uttalt seg. Les uttalen i saka, og stadfest.
   opinion_open: Saka ventar på ein uttale. Stadfest i saka om du ikkje vil vente.
   firm_suspended: Føretaket er sperra. Stadfest i saka om du vil gå vidare likevel.
-  unread_message: Føretaket har sendt ei melding. Les henne i saka, og stadfest.
+  unread_message: Føretaket har sendt ein beskjed. Les han i saka, og stadfest.
   supplement: Søkjaren har sendt meir til saka. Les det i saka, og stadfest.
   survey_differs: Innmålinga avvik frå løyvet. Sjå avvika i saka, og stadfest.
   survey_pending: Innmålinga er ikkje samanlikna med løyvet enno. Vent litt, eller stadfest.

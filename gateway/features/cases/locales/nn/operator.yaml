@@ -41,7 +41,7 @@ freezes:
   plan: Planlegg nedetid
   blocks: Kva blir stengt?
   reason: Årsak
-  emergency: Akutte hendingar, klager og meldingar blir aldri stengde.
+  emergency: Akutte hendingar, klager og beskjedar blir aldri stengde.
   announce: Blir varsla frå
   announce_help: 'Tomt felt: med ein gong.'
 desk:

@@ -21,7 +21,7 @@ start:
 cases:
   news: Nytt sidan sist
 filter:
-  fitter: Montør
+  fitter: Fagansvarleg
   task: Oppgåve
   title: Filtrer, sorter og last ned
   type: Sakstype

@@ -10,7 +10,7 @@ parties:
   right_label: Kva kan dei gjere?
   right_of:
     read: Lese saka og dokumenta
-    contribute: Lese, sende filer og meldingar, svare på mangelbrev, bestille arbeid og melde start og ferdig
+    contribute: Lese, sende filer og beskjedar, svare på mangelbrev, bestille arbeid og melde start og ferdig
   waiting: Ventar på svar
   contact: Kontaktperson
   no_contact: Ingen er vald enno

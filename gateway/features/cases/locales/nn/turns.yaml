@@ -11,7 +11,7 @@ next:
     decide: 'Forslaget ventar på deg: gjer vedtak, eller send det tilbake.'
 decision:
   news_since: Søkjaren har sendt noko nytt etter at forslaget vart skrive.
-  see_messages: Sjå meldingane
+  see_messages: Sjå beskjedane
   returned: '{name} sende forslaget tilbake'
 take_over:
   title: Overta saka frå {name}
@@ -26,8 +26,8 @@ dialogue:
   send_to_firm: Send til føretaket
 question:
   open: Spørsmål utan svar
-  for_firm: Vi har spurt dykk om noko. Svar under Meldingar.
-  delay: Klagaren ber om at vedtaket ikkje blir sett i verk før klaga er avgjord (forvaltningslova §[deferral]). Svar i ei melding.
+  for_firm: Vi har spurt dykk om noko. Svar under Beskjedar.
+  delay: Klagaren ber om at vedtaket ikkje blir sett i verk før klaga er avgjord (forvaltningslova §[deferral]). Svar i ein beskjed.
   asked: Føretaket har stilt eit spørsmål, og ventar på svar.
   read: Les og svar
   settle: Treng ikkje svar
@@ -35,7 +35,7 @@ question:
 timeline:
   take_back_proposal: Forslaget er teke tilbake
   settle_question: Spørsmål er avklart
-  message: Ny melding
+  message: Ny beskjed
   note: Nytt internt notat
   save_form: Utkastet er endra
   prepare_letter: Utkast til mangelbrev lagra

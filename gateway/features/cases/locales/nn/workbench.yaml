@@ -6,7 +6,7 @@ trail:
 field:
   mention_ambiguous: "Namnet etter @ passar på fleire: {names}. Skriv heile namnet."
 workbench:
-  side: "Fakta, meldingar og saksgang"
+  side: "Fakta, beskjedar og saksgang"
   present: "Har òg saka open: {names}"
   finished: "Ferdig med {number}. Status: {status}."
   this_is_next: "Dette er neste sak."

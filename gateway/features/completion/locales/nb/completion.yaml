@@ -63,7 +63,7 @@ refusal:
   WindowTaken: Tiden er opptatt.
   OrderMoved: Bestillingen har fått en annen tid etter at du åpnet siden.
   NoWorkThatDay: Vi kan ikke komme da.
-  PlansChanged: Send reviderte planer først. Bestill når de er godkjent. Finner dere ikke skjemaet, sender dere dem i en melding i saken.
+  PlansChanged: Send reviderte planer først. Bestill når de er godkjent. Finner dere ikke skjemaet, sender dere dem i en beskjed i saken.
   AnswerMissing: Noe mangler i bestillingen.
   ChangeTooLate: Fristen for å endre bestillingen er ute. Ring sonen.
   NoSuchCrew: Sonen har ikke et slikt lag.

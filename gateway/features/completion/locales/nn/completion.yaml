@@ -63,7 +63,7 @@ refusal:
   WindowTaken: Tida er oppteken.
   OrderMoved: Bestillinga har fått ei anna tid etter at du opna sida.
   NoWorkThatDay: Vi kan ikkje kome då.
-  PlansChanged: Send reviderte planar først. Bestill når dei er godkjende. Finn de ikkje skjemaet, sender de dei i ei melding i saka.
+  PlansChanged: Send reviderte planar først. Bestill når dei er godkjende. Finn de ikkje skjemaet, sender de dei i ein beskjed i saka.
   AnswerMissing: Noko manglar i bestillinga.
   ChangeTooLate: Fristen for å endre bestillinga er ute. Ring sona.
   NoSuchCrew: Sona har ikkje eit slikt lag.

@@ -54,7 +54,7 @@ journal:
   kept_others: Skjermet for offentligheten og andre foretak enn søkeren
   redacted_copy: 'Sladdet utgave:'
   letters: Dokumenter som gjengir innholdet eller filnavnet
-  letters_help: De du krysser av for, skjermes også, fram til skjermingen oppheves. Søkeren beholder vedtaket, og brev og meldinger som bare siterer.
+  letters_help: De du krysser av for, skjermes også, fram til skjermingen oppheves. Søkeren beholder vedtaket, og brev og beskjeder som bare siterer.
   shield_at_once: Skjerm med en gang
   shielded: Skjermet
   kept: Skjermet for foretakene

@@ -40,7 +40,7 @@ documents:
 document_record:
   application: Innsendt skjema
   answer: Svar
-  message: Melding
+  message: Beskjed
   appeal: Klage
   outcome: Utfall
   order: Bestilling

@@ -54,7 +54,7 @@ journal:
   kept_others: Skjerma for offentlegheita og andre føretak enn søkjaren
   redacted_copy: 'Sladda utgåve:'
   letters: Dokument som gjev att innhaldet eller filnamnet
-  letters_help: Dei du kryssar av for, blir òg skjerma, fram til skjerminga blir oppheva. Søkjaren får behalde vedtaket, og brev og meldingar som berre siterer.
+  letters_help: Dei du kryssar av for, blir òg skjerma, fram til skjerminga blir oppheva. Søkjaren får behalde vedtaket, og brev og beskjedar som berre siterer.
   shield_at_once: Skjerm med ein gong
   shielded: Skjerma
   kept: Skjerma for føretaka

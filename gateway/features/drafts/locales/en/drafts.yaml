@@ -30,7 +30,7 @@ draft:
   reason:
     customer: About the previous customer
     meter: About the previous meter
-    this_job: About the previous job
+    this_job: Belongs to the previous case
     gone: The question is no longer asked
     does_not_fit: The answer is no longer valid
     attachment: Attach files again

@@ -30,7 +30,7 @@ draft:
   reason:
     customer: Gjelder forrige kunde
     meter: Gjelder forrige måler
-    this_job: Gjelder forrige jobb
+    this_job: Gjelder forrige sak
     gone: Spørsmålet finnes ikke lenger
     does_not_fit: Svaret passer ikke lenger
     attachment: Vedlegg legges ved på nytt

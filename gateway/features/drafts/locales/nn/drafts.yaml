@@ -30,7 +30,7 @@ draft:
   reason:
     customer: Gjeld førre kunde
     meter: Gjeld førre målar
-    this_job: Gjeld førre jobb
+    this_job: Gjeld førre sak
     gone: Spørsmålet finst ikkje lenger
     does_not_fit: Svaret passar ikkje lenger
     attachment: Vedlegg må leggjast ved på nytt

@@ -43,7 +43,7 @@ requests:
   expires: går ut {day}
   answer: Svar på forespørselen
   consent_means: Samtykker dere, overtar {firm} arbeidet og får se opplysningene i saken med en gang. Dere kan ikke angre.
-  comment: Melding til det andre foretaket
+  comment: Beskjed til det andre foretaket
   consent: Ja, de kan overta
   decline: Nei, vi beholder saken
   firm_answers: '{firm} svarer på dette i portalen.'

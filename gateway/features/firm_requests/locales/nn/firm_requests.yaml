@@ -43,7 +43,7 @@ requests:
   expires: går ut {day}
   answer: Svar på førespurnaden
   consent_means: Samtykkjer de, tek {firm} over arbeidet og får sjå opplysningane i saka med ein gong. De kan ikkje angre.
-  comment: Melding til det andre føretaket
+  comment: Beskjed til det andre føretaket
   consent: Ja, dei kan ta over
   decline: Nei, vi held på saka
   firm_answers: '{firm} svarar på dette i portalen.'

@@ -6,7 +6,7 @@ sent_texts:
   topic:
     cases: "Cases"
     orders: "Orders"
-    completion: "Documentation and obligations"
+    completion: "Documentation and tasks"
     duty: "Duty and incidents"
     publishing: "Publishing"
     firms: "Firms"

@@ -50,8 +50,8 @@ sent_message:
   letter_overdue: Varsel om at sak kan avsluttes
   letter_reminder: Påminning om mangelbrev
   login_code: Innloggingskode
-  messages_for_caseworker: Uleste meldinger, til saksbehandler
-  messages_for_firm: Uleste meldinger, til foretak
+  messages_for_caseworker: Uleste beskjeder, til saksbehandler
+  messages_for_firm: Uleste beskjeder, til foretak
   mobile_code: Kode for nytt mobilnummer
   new_application_elsewhere: Ny søknad må sendes av et annet foretak
   new_application_to_begin: Ny søknad venter som utkast

@@ -6,7 +6,7 @@ sent_texts:
   topic:
     cases: "Saker"
     orders: "Bestillinger"
-    completion: "Dokumentasjon og plikter"
+    completion: "Dokumentasjon og oppgaver"
     duty: "Vakt og hendelser"
     publishing: "Publisering"
     firms: "Foretak"

@@ -50,8 +50,8 @@ sent_message:
   letter_overdue: Varsel om at sak kan avsluttast
   letter_reminder: Påminning om mangelbrev
   login_code: Innloggingskode
-  messages_for_caseworker: Ulesne meldingar, til saksbehandlar
-  messages_for_firm: Ulesne meldingar, til føretak
+  messages_for_caseworker: Ulesne beskjedar, til saksbehandlar
+  messages_for_firm: Ulesne beskjedar, til føretak
   mobile_code: Kode for nytt mobilnummer
   new_application_elsewhere: Ny søknad må sendast av eit anna føretak
   new_application_to_begin: Ny søknad ventar som utkast

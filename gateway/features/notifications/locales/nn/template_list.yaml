@@ -6,7 +6,7 @@ sent_texts:
   topic:
     cases: "Saker"
     orders: "Bestillingar"
-    completion: "Dokumentasjon og plikter"
+    completion: "Dokumentasjon og oppgåver"
     duty: "Vakt og hendingar"
     publishing: "Publisering"
     firms: "Føretak"

@@ -1,7 +1,7 @@
 offline:
   title: No connection
   words: You have no signal, or the portal is down. The page loads when the connection is back. Photos and text on the phone are safe.
-  jobs: Jobs on this phone
+  jobs: Cases on this phone
   jobs_words: This list also opens without a signal. Photos you take are sent when you are online.
   none: Your firm has no open cases or drafts.
   saved: This page was saved on the phone

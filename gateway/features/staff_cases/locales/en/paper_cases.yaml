@@ -11,7 +11,7 @@ from_applicant:
     deliver_item: Documentation
     deliver_completion: Completion report
     deliver_final_documentation: All documentation is delivered
-    answer_duty: Report of a fulfilled obligation
+    answer_duty: Report of a completed task
     appeal: Appeal from the decision's recipient
     withdraw_appeal: The appeal is withdrawn
   not_open: This cannot be registered in the case's present state.

@@ -11,7 +11,7 @@ from_applicant:
     deliver_item: Dokumentasjon
     deliver_completion: Ferdigmelding
     deliver_final_documentation: All dokumentasjon er levert
-    answer_duty: Melding om oppfylt plikt
+    answer_duty: Melding om utført oppgave
     appeal: Klage fra den som fikk vedtaket
     withdraw_appeal: Klagen trekkes
   not_open: Dette kan ikke registreres slik saken står nå.
@@ -42,7 +42,7 @@ from_applicant:
   registered_by: registrert av {name}
   by_other_party: Fra en annen part enn søkeren. Klagen er en egen sak, og søkeren kan be om å få se den.
   read_by_both: Oppheves vedtaket, får også søkeren i den påklagde saken lese begrunnelsen. Ikke skriv noe skjermet i den.
-  appeal_too: Vil dere også klage, skriver dere klagen under Meldinger innen klagefristen. Da behandler vi klagene sammen.
+  appeal_too: Vil dere også klage, skriver dere klagen under Beskjeder innen klagefristen. Da behandler vi klagene sammen.
   more_appeals: Kommer det flere klager, legger du dem til som dokumenter og behandler dem sammen.
   other_than: Klage fra en annen enn {name}
   own_appeal: Klager den som fikk vedtaket eller pålegget, registrerer du klagen fra den saken, ikke her.

@@ -11,7 +11,7 @@ from_applicant:
     deliver_item: Dokumentasjon
     deliver_completion: Ferdigmelding
     deliver_final_documentation: All dokumentasjon er levert
-    answer_duty: Melding om oppfylt plikt
+    answer_duty: Melding om utført oppgåve
     appeal: Klage frå den som fekk vedtaket
     withdraw_appeal: Klaga blir trekt
   not_open: Dette kan ikkje registrerast slik saka står no.
@@ -42,7 +42,7 @@ from_applicant:
   registered_by: registrert av {name}
   by_other_party: Frå ein annan part enn søkjaren. Klaga er ei eiga sak, og søkjaren kan be om å få sjå henne.
   read_by_both: Blir vedtaket oppheva, får òg søkjaren i den påklaga saka lese grunngivinga. Ikkje skriv noko skjerma i henne.
-  appeal_too: Vil de også klage, skriv de klaga under Meldingar innan klagefristen. Då behandlar vi klagene saman.
+  appeal_too: Vil de også klage, skriv de klaga under Beskjedar innan klagefristen. Då behandlar vi klagene saman.
   more_appeals: Kjem det fleire klager, legg du dei til som dokument og behandlar dei saman.
   other_than: Klage frå ein annan enn {name}
   own_appeal: Klagar den som fekk vedtaket eller pålegget, registrerer du klaga frå den saka, ikkje her.

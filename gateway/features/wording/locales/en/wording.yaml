@@ -72,8 +72,8 @@ wording:
     cases: The cases concerned
     deadline: Deadline
     due: Reply deadline
-    duties: Remaining obligations
-    duty: The obligation
+    duties: Remaining tasks
+    duty: The task
     months: Number of months
     ends: End time
     expected: Sentence about when we will answer

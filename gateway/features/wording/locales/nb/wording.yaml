@@ -72,8 +72,8 @@ wording:
     cases: Sakene det gjelder
     deadline: Frist
     due: Svarfrist
-    duties: Plikter som gjenstår
-    duty: Plikten
+    duties: Oppgaver som gjenstår
+    duty: Oppgaven
     months: Antall måneder
     ends: Sluttidspunkt
     expected: Setning om når vi svarer

@@ -72,8 +72,8 @@ wording:
     cases: Sakene det gjeld
     deadline: Frist
     due: Svarfrist
-    duties: Plikter som står att
-    duty: Plikta
+    duties: Oppgåver som står att
+    duty: Oppgåva
     months: Talet på månader
     ends: Sluttidspunkt
     expected: Setning om når vi svarer

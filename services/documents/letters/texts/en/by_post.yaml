@@ -29,7 +29,7 @@ by_post:
     withdraw_letter: We withdraw the deficiency letter and continue with the case. You need not reply to the items below.
     remind: The deadline for replying to the deficiency letter was {day}. Unless we have a reply within ten working days of sending this letter, we may close the case without considering it.
     remind_of_documentation: The work is reported as completed, but some documentation is missing. The deadline is {day}. Contact us if you are unsure what remains.
-    remind_of_duty: We remind you of the obligation below, which follows from the permit. The deadline is {day}. Write to us when it is fulfilled.
+    remind_of_duty: We remind you of the task below, which follows from the permit. The deadline is {day}. Write to us when it is fulfilled.
     remind_of_work: The work has not been reported as completed. The deadline is {day}. Report it and send us the documentation, or ask for more time.
     warn_of_lapse: We have no report that the work has started. Unless it starts by {day}, the permit lapses. Tell us when it has begun.
     lapse: The work was not reported as started in time, and the permit no longer applies. To do the work, you must apply again.
@@ -54,12 +54,12 @@ by_post:
     overturn_reversal: The appeal against the reversal has succeeded, and the case will get a new decision in line with that.
     release_hold: "The work need not wait for the other case. It may be done as approved in this one. The reason is:"
     end_permit: "The permit has ended, and you need no longer report on it. The reason is:"
-    restore_permit: "The permit was ended by mistake. It applies again, with the same obligations. The reason is:"
+    restore_permit: "The permit was ended by mistake. It applies again, with the same tasks. The reason is:"
     cancel_appeal: An appeal was registered on this case by mistake. You can disregard it, and the decision remains in force.
   # The same, when the deadline has passed.
   late:
     remind_of_documentation: The work is reported as completed, but some documentation is missing. The deadline was {day}. Send it as soon as you can.
-    remind_of_duty: We have had no report on the obligation below, which follows from the permit. The deadline was {day}. Tell us as soon as it is fulfilled.
+    remind_of_duty: We have had no report on the task below, which follows from the permit. The deadline was {day}. Tell us as soon as it is fulfilled.
     remind_of_work: The work has not been reported as completed. The deadline was {day}. Report it and send us the documentation, or ask for more time.
   other_party:
     admit_appeal: The other party's appeal came after the deadline, but we will consider it (Public Administration Act §[late_appeal]).

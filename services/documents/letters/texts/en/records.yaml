@@ -31,7 +31,7 @@ record:
     cancel_registration: The registration has been cancelled
     remind: Warning that the case may be closed
     remind_of_documentation: Reminder of documentation
-    remind_of_duty: Reminder of an obligation
+    remind_of_duty: Reminder of a task
     remind_of_work: Reminder to report the work as completed
     warn_of_lapse: Warning that the permit will lapse
     application: 'Submitted form: {type}'
@@ -46,7 +46,7 @@ record:
     return_documentation: The final documentation must be corrected
     return_item: Documentation must be corrected
     approve_documentation: The final documentation is approved
-    answer_duty: Obligation reported as fulfilled
+    answer_duty: Task reported as done
     withdraw: The case is withdrawn
     close: The case is closed
     close_unaccepted: The case is closed, and the notice is not accepted

@@ -29,7 +29,7 @@ by_post:
     withdraw_letter: Vi trekker mangelbrevet, og behandler saken videre. Dere trenger ikke svare på punktene nedenfor.
     remind: Fristen for å svare på mangelbrevet gikk ut {day}. Får vi ikke svar innen ti virkedager etter at dette brevet er sendt, kan saken bli avsluttet uten at vi har tatt stilling til den.
     remind_of_documentation: Arbeidet er meldt ferdig, men vi mangler noe av dokumentasjonen. Fristen er {day}. Ta kontakt hvis dere er usikre på hva som gjenstår.
-    remind_of_duty: Vi minner om plikten nedenfor, som følger av tillatelsen. Fristen er {day}. Send oss en melding når den er oppfylt.
+    remind_of_duty: Vi minner om oppgaven nedenfor, som følger av tillatelsen. Fristen er {day}. Send oss en melding når den er oppfylt.
     remind_of_work: Arbeidet i saken er ikke meldt ferdig. Fristen er {day}. Meld det ferdig og send oss dokumentasjonen, eller be om mer tid.
     warn_of_lapse: Vi har ikke fått melding om at arbeidet er startet. Starter det ikke senest {day}, faller tillatelsen bort. Si fra til oss når det er i gang.
     lapse: Arbeidet er ikke meldt startet i tide, og tillatelsen gjelder ikke lenger. Skal arbeidet gjøres, må dere søke på nytt.
@@ -54,13 +54,13 @@ by_post:
     overturn_reversal: Klagen på omgjøringen har ført fram, og saken får et nytt vedtak i samsvar med det.
     release_hold: "Arbeidet trenger ikke vente på den andre saken. Det kan utføres slik det er godkjent i denne. Grunnen er:"
     end_permit: "Tillatelsen er avsluttet, og dere skal ikke lenger rapportere om den. Grunnen er:"
-    restore_permit: "Tillatelsen ble avsluttet ved en feil. Den gjelder igjen, med de samme pliktene. Grunnen er:"
+    restore_permit: "Tillatelsen ble avsluttet ved en feil. Den gjelder igjen, med de samme oppgavene. Grunnen er:"
     cancel_appeal: En klage ble registrert på denne saken ved en feil. Dere kan se bort fra den, og vedtaket står ved lag.
   # The same, to the holder of a decision that another party has appealed.
   # The same, when the deadline has passed.
   late:
     remind_of_documentation: Arbeidet er meldt ferdig, men vi mangler noe av dokumentasjonen. Fristen var {day}. Send den så snart dere kan.
-    remind_of_duty: Vi har ikke fått melding om plikten nedenfor, som følger av tillatelsen. Fristen var {day}. Send oss en melding så snart den er oppfylt.
+    remind_of_duty: Vi har ikke fått melding om oppgaven nedenfor, som følger av tillatelsen. Fristen var {day}. Send oss en melding så snart den er oppfylt.
     remind_of_work: Arbeidet i saken er ikke meldt ferdig. Fristen var {day}. Meld det ferdig og send oss dokumentasjonen, eller be om mer tid.
   other_party:
     admit_appeal: Klagen fra den andre parten kom etter fristen, men vi behandler den likevel (forvaltningsloven §[late_appeal]).

@@ -6,7 +6,7 @@ record:
   filename:
     application: Innsendt skjema
     answer: Svar
-    message: Melding
+    message: Beskjed
     appeal: Klage
     outcome: Utfall
     order: Bestilling
@@ -31,14 +31,14 @@ record:
     cancel_registration: Registreringen er annullert
     remind: Varsel om at saken kan bli avsluttet
     remind_of_documentation: Påminnelse om dokumentasjon
-    remind_of_duty: Påminnelse om plikt
+    remind_of_duty: Påminnelse om oppgave
     remind_of_work: Påminnelse om å melde arbeidet ferdig
     warn_of_lapse: Varsel om at tillatelsen faller bort
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
     supplement: Ettersending
-    message_in: Melding fra foretaket
-    message_out: Melding til foretaket
+    message_in: Beskjed fra foretaket
+    message_out: Beskjed til foretaket
     accept_notice: Meldingen er tatt til etterretning
     waive_items: Punkter i mangelbrev {letter} er frafalt
     withdraw_letter: Mangelbrev {letter} er trukket
@@ -46,7 +46,7 @@ record:
     return_documentation: Sluttdokumentasjonen må rettes
     return_item: Dokumentasjon må rettes
     approve_documentation: Sluttdokumentasjonen er godkjent
-    answer_duty: Melding om oppfylt plikt
+    answer_duty: Melding om utført oppgave
     withdraw: Saken er trukket
     close: Saken er avsluttet
     close_unaccepted: Saken er avsluttet, og meldingen er ikke godtatt

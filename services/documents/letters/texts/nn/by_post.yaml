@@ -29,7 +29,7 @@ by_post:
     withdraw_letter: Vi trekkjer mangelbrevet, og behandlar saka vidare. De treng ikkje svare på punkta nedanfor.
     remind: Fristen for å svare på mangelbrevet gjekk ut {day}. Får vi ikkje svar innan ti vyrkedagar etter at dette brevet er sendt, kan saka bli avslutta utan at vi har teke stilling til henne.
     remind_of_documentation: Arbeidet er meldt ferdig, men vi manglar noko av dokumentasjonen. Fristen er {day}. Ta kontakt om de er usikre på kva som står att.
-    remind_of_duty: Vi minner om plikta nedanfor, som følgjer av løyvet. Fristen er {day}. Send oss ei melding når ho er oppfylt.
+    remind_of_duty: Vi minner om oppgåva nedanfor, som følgjer av løyvet. Fristen er {day}. Send oss ei melding når ho er oppfylt.
     remind_of_work: Arbeidet i saka er ikkje meldt ferdig. Fristen er {day}. Meld det ferdig og send oss dokumentasjonen, eller be om meir tid.
     warn_of_lapse: Vi har ikkje fått melding om at arbeidet er starta. Startar det ikkje seinast {day}, fell løyvet bort. Sei frå til oss når det er i gang.
     lapse: Arbeidet er ikkje meldt starta i tide, og løyvet gjeld ikkje lenger. Skal arbeidet gjerast, må de søkje på nytt.
@@ -54,12 +54,12 @@ by_post:
     overturn_reversal: Klaga på omgjeringa har ført fram, og saka får eit nytt vedtak i samsvar med det.
     release_hold: "Arbeidet treng ikkje vente på den andre saka. Det kan utførast slik det er godkjent i denne. Grunnen er:"
     end_permit: "Løyvet er avslutta, og de skal ikkje lenger rapportere om det. Grunnen er:"
-    restore_permit: "Løyvet vart avslutta ved ein feil. Det gjeld igjen, med dei same pliktene. Grunnen er:"
+    restore_permit: "Løyvet vart avslutta ved ein feil. Det gjeld igjen, med dei same oppgåvene. Grunnen er:"
     cancel_appeal: Ei klage vart registrert på denne saka ved ein feil. De kan sjå bort frå henne, og vedtaket står ved lag.
   # The same, when the deadline has passed.
   late:
     remind_of_documentation: Arbeidet er meldt ferdig, men vi manglar noko av dokumentasjonen. Fristen var {day}. Send han så snart de kan.
-    remind_of_duty: Vi har ikkje fått melding om plikta nedanfor, som følgjer av løyvet. Fristen var {day}. Send oss ei melding så snart ho er oppfylt.
+    remind_of_duty: Vi har ikkje fått melding om oppgåva nedanfor, som følgjer av løyvet. Fristen var {day}. Send oss ei melding så snart ho er oppfylt.
     remind_of_work: Arbeidet i saka er ikkje meldt ferdig. Fristen var {day}. Meld det ferdig og send oss dokumentasjonen, eller be om meir tid.
   other_party:
     admit_appeal: Klaga frå den andre parten kom etter fristen, men vi behandlar henne likevel (forvaltningslova §[late_appeal]).

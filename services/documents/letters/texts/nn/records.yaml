@@ -6,7 +6,7 @@ record:
   filename:
     application: Innsendt skjema
     answer: Svar
-    message: Melding
+    message: Beskjed
     appeal: Klage
     outcome: Utfall
     order: Bestilling
@@ -31,14 +31,14 @@ record:
     cancel_registration: Registreringa er annullert
     remind: Varsel om at saka kan bli avslutta
     remind_of_documentation: Påminning om dokumentasjon
-    remind_of_duty: Påminning om plikt
+    remind_of_duty: Påminning om oppgåve
     remind_of_work: Påminning om å melde arbeidet ferdig
     warn_of_lapse: Varsel om at løyvet fell bort
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
     supplement: Ettersending
-    message_in: Melding frå føretaket
-    message_out: Melding til føretaket
+    message_in: Beskjed frå føretaket
+    message_out: Beskjed til føretaket
     accept_notice: Meldinga er teken til vitande
     waive_items: Punkt i mangelbrev {letter} er fråfalne
     withdraw_letter: Mangelbrev {letter} er trekt
@@ -46,7 +46,7 @@ record:
     return_documentation: Sluttdokumentasjonen må rettast
     return_item: Dokumentasjon må rettast
     approve_documentation: Sluttdokumentasjonen er godkjend
-    answer_duty: Melding om oppfylt plikt
+    answer_duty: Melding om utført oppgåve
     withdraw: Saka er trekt
     close: Saka er avslutta
     close_unaccepted: Saka er avslutta, og meldinga er ikkje godteken

@@ -4,7 +4,7 @@ email:
   body: |
     Hello,
 
-    Case {number} ({type}, {place}) includes this obligation:
+    Case {number} ({type}, {place}) includes this task:
 
     {duty}
 

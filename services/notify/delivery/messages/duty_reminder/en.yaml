@@ -1,10 +1,10 @@
 sms: "Reminder, case {number}: {duty}. Due {day}: {link}"
 email:
-  subject: "Reminder: an obligation is due in case {number}"
+  subject: "Reminder: a task is due in case {number}"
   body: |
     Hello,
 
-    Case {number} ({type}, {place}) includes this obligation:
+    Case {number} ({type}, {place}) includes this task:
 
     {duty}
 

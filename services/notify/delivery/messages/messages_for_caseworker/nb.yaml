@@ -4,4 +4,4 @@ email:
     Hei!
 
     {firm} har skrevet til deg i sak {number} ({type}, {place}).
-  action: Les meldingen
+  action: Les beskjeden

@@ -4,4 +4,4 @@ email:
     Hei!
 
     {firm} har skrive til deg i sak {number} ({type}, {place}).
-  action: Les meldinga
+  action: Les beskjeden

@@ -1,8 +1,8 @@
 sms: "{utility} har skrive til dykk i sak {number}. Les og svar: {link}"
 email:
-  subject: Ny melding i sak {number}
+  subject: Ny beskjed i sak {number}
   body: |
     Hei!
 
-    {utility} har skrive til dykk i sak {number} ({type}, {place}). Meldinga kan lesast og svarast på i portalen.
-  action: Les meldinga
+    {utility} har skrive til dykk i sak {number} ({type}, {place}). Beskjeden kan lesast og svarast på i portalen.
+  action: Les beskjeden

@@ -3,11 +3,11 @@ email:
   body: |
     Hei!
 
-    Svaret du sende på e-post, står no som ei melding på saka. Dette kom ikkje med i meldinga, og finst berre i den opphavlege e-posten, som er lagd ved henne:
+    Svaret du sende på e-post, står no som ein beskjed på saka. Dette kom ikkje med i beskjeden, og finst berre i den opphavlege e-posten, som er lagd ved henne:
 
     {left_out}
 
-    Ei melding har plass til 4 000 teikn og 19 vedlegg, og tomme filer blir ikkje tekne imot. Send resten i portalen.
+    Ein beskjed har plass til 4 000 teikn og 19 vedlegg, og tomme filer blir ikkje tekne imot. Send resten i portalen.
 
     Var det ikkje du som skreiv, så gi oss beskjed med ein gong.
   action: Sjå saka

@@ -3,7 +3,7 @@ email:
   body: |
     Hei!
 
-    Svaret du sendte på e-post, står nå som en melding på saken. Er det vedlegg, blir de kontrollert først.
+    Svaret du sendte på e-post, står nå som en beskjed på saken. Er det vedlegg, blir de kontrollert først.
 
     Var det ikke du som skrev, så gi oss beskjed med en gang.
   action: Se saken

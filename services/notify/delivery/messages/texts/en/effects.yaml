@@ -13,8 +13,8 @@ effect:
     drawings: The approved plans have changed. Use only the drawings at the top of the case.
     conditions: The conditions of an exemption or revised plans are new or changed. They are at the top of the case.
     replaced: The permit is replaced by a new one. You need no longer report in this case.
-    ended: The permit has ended, and no longer allows use or work. The case lists any obligations that remain.
-    restored: The permit applies again, with the same obligations and deadlines as before.
+    ended: The permit has ended, and no longer allows use or work. The case lists any tasks that remain.
+    restored: The permit applies again, with the same tasks and deadlines as before.
   waiting: "{kind}, {number}, is not decided."
   refused: "{kind}, {number}, is not granted."
   zone:

@@ -13,8 +13,8 @@ effect:
     drawings: Det er endret hvilke planer som er godkjent. Bruk bare tegningene som står øverst på saken.
     conditions: Vilkårene for en dispensasjon eller reviderte planer er nye eller endret. De står øverst på saken.
     replaced: Tillatelsen er erstattet av en ny. Dere skal ikke lenger rapportere i denne saken.
-    ended: Tillatelsen er avsluttet, og gir ikke lenger rett til bruk eller arbeid. Plikter som fortsatt gjelder, står i saken.
-    restored: Tillatelsen gjelder igjen, med de samme pliktene og fristene som før.
+    ended: Tillatelsen er avsluttet, og gir ikke lenger rett til bruk eller arbeid. Oppgaver som fortsatt gjelder, står i saken.
+    restored: Tillatelsen gjelder igjen, med de samme oppgavene og fristene som før.
   waiting: "{kind}, {number}, er ikke avgjort."
   refused: "{kind}, {number}, er ikke innvilget."
   zone:

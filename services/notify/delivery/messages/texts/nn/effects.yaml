@@ -13,8 +13,8 @@ effect:
     drawings: Det er endra kva planar som er godkjende. Bruk berre teikningane som står øvst på saka.
     conditions: Vilkåra for ein dispensasjon eller reviderte planar er nye eller endra. Dei står øvst på saka.
     replaced: Løyvet er erstatta av eit nytt. De skal ikkje lenger rapportere i denne saka.
-    ended: Løyvet er avslutta, og gir ikkje lenger rett til bruk eller arbeid. Plikter som framleis gjeld, står i saka.
-    restored: Løyvet gjeld igjen, med dei same pliktene og fristane som før.
+    ended: Løyvet er avslutta, og gir ikkje lenger rett til bruk eller arbeid. Oppgåver som framleis gjeld, står i saka.
+    restored: Løyvet gjeld igjen, med dei same oppgåvene og fristane som før.
   waiting: "{kind}, {number}, er ikkje avgjord."
   refused: "{kind}, {number}, er ikkje innvilga."
   zone:

@@ -99,7 +99,7 @@ def test_main_action_is_on_the_first_screen_and_a_closed_case_is_short(
 
     page.get_by_role("link", name="Skriv til oss").click()
     expect(page.locator("[name=message_text]")).to_be_focused()
-    phone.press("Send melding")
+    phone.press("Send beskjed")
     expect(page.locator("#f-message_text-wrong")).to_be_visible()
     phone.open(f"/saker/{case_id}?fra=epost#punkt-1")
     expect(page.get_by_text("To meter.")).to_be_in_viewport()

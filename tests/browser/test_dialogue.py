@@ -26,15 +26,15 @@ def test_a_message_appears_on_the_other_side_and_is_answered(
     )
     caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
 
-    firm.press("Send melding")
+    firm.press("Send beskjed")
     expect(firm.page.locator(".summary")).to_contain_text("Dette må fylles ut.")
     firm.page.fill("[name=message_text]", "Kan vi grave på mandag?")
     firm.page.set_input_files("[name=message_files]", [inputs["grøft med posisjon.jpg"]])
-    firm.press("Send melding")
+    firm.press("Send beskjed")
     expect(firm.page.locator("#meldinger")).to_contain_text("Kan vi grave på mandag?")
 
     caseworker.open("/?vis=alle")
-    expect(caseworker.page.locator("#ko")).to_contain_text("1 ulest melding")
+    expect(caseworker.page.locator("#ko")).to_contain_text("1 ulest beskjed")
     caseworker.open(f"/saker/{case_id}")
     expect(caseworker.page.locator("#meldinger")).to_contain_text("Kan vi grave på mandag?")
     caseworker.press("Skriv et internt notat")

@@ -39,7 +39,7 @@ def test_yearly_report_is_filed_after_the_case_is_closed(
         page.context.add_init_script(path=AXE)
     firm.log_in(*FIRM_ADMIN, at="/saker")
     page.click("main .other-lists a[href='/plikter']")
-    expect(page.locator("h1")).to_have_text("Plikter")
+    expect(page.locator("h1")).to_have_text("Oppgaver etter godkjenning")
     page.locator(f"a[href*='{closed}']").click()
     expect(page.locator("h1")).to_have_text(REPORT)
 
@@ -73,6 +73,6 @@ def test_staff_read_the_report_and_find_overdue_obligations(
     expect(staff.page.locator("section[aria-labelledby=plikter]")).to_contain_text(REPORT)
     staff.open("/i-dag")
     staff.page.click("main a[href='/plikter']")
-    expect(staff.page.locator("h1")).to_have_text("Forfalte plikter")
+    expect(staff.page.locator("h1")).to_have_text("Forfalte oppgaver")
     assert beyond_the_edge(staff.page) == 0
     assert staff.page.evaluate(READABLE) == []

@@ -47,7 +47,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
-    firm.unfold("Meldinger")
+    firm.unfold("Beskjeder")
     firm.page.fill("[name=message_text]", "Et svar som ikke er sendt")
     desk = new_client("operator", viewport={"width": 1280, "height": 900})
     desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")

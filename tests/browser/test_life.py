@@ -121,7 +121,7 @@ def test_two_colleagues_answering_one_letter_lose_nothing(
     ada.open(f"/saker/{case_id}")
     ada.page.locator("#mangler textarea").fill("Det siste, fra Ada")
     ada.press("Send svar")
-    expect(ada.page.locator("#hode")).to_contain_text("Ettersendt")
+    expect(ada.page.locator("#hode")).to_contain_text("Svar levert")
     expect(ada.page.get_by_role("button", name="Send svar")).to_have_count(0)
     mons.press("Send svar")
     expect(mons.page.get_by_role("alert")).to_contain_text("Svar på mangelbrev · Ada")
@@ -154,7 +154,7 @@ def answer(firm: Window) -> None:
     page.fill("[name$='.value']", "40")
     page.fill("[name^='answers.'][name$='.text']", "Rettet etter skissen.")
     firm.press("Send svar")
-    expect(page.locator("#hode")).to_contain_text("Ettersendt")
+    expect(page.locator("#hode")).to_contain_text("Svar levert")
 
 
 def decide(new_client: NewWindow, caseworker: Window, case_id: str) -> None:

@@ -115,7 +115,7 @@ def answer(firm: Window) -> None:
     """Answer the deficiency letter with a short text."""
     firm.page.fill("[name^='answers.'][name$='.text']", "I kjelleren.")
     firm.press("Send svar")
-    expect(firm.page.locator("#hode")).to_contain_text("Ettersendt")
+    expect(firm.page.locator("#hode")).to_contain_text("Svar levert")
 
 
 def submit_sample_draft(firm: Window) -> None:

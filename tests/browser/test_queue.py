@@ -90,7 +90,7 @@ def test_refresh_retains_selection_and_focus_but_does_not_hide_a_change(
         firm.log_in(*FIRM_ADMIN)
         message = {"kind": "notice", "text": "Vi bytter til en annen måler."}
         firm.post(f"/cases/{changed}/messages", message)
-    expect(row(page, changed)).to_contain_text("1 ulest melding")
+    expect(row(page, changed)).to_contain_text("1 ulest beskjed")
     expect(page.locator("#merket")).to_have_text("2 merket")
     expect(row(page, changed).get_by_role("checkbox")).to_be_checked()
     expect(page.locator(f"#sak-{unchanged}")).to_be_focused()

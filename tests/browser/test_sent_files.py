@@ -66,7 +66,7 @@ def test_removed_photo_is_never_shown_and_the_right_one_is_sent_once(
     firm.page.reload()
     expect(item.locator("[data-kept] .file")).to_have_count(1)
     firm.press("Send svar")
-    expect(firm.page.locator("#hode")).to_contain_text("Ettersendt")
+    expect(firm.page.locator("#hode")).to_contain_text("Svar levert")
     journal = documents_of(caseworker, asked)
     expect(journal.locator("li", has_text="stoppekran")).to_have_count(1)
     expect(journal.locator("li", has_text="stoppekran")).to_contain_text("Dok.")
@@ -83,11 +83,11 @@ def test_message_with_a_rejected_file_is_sent_only_on_retry(
     firm.log_in(*FIRM_ADMIN, at=f"/saker/{asked}")
     firm.page.fill("[name=message_text]", "Se bildet av stoppekranen.")
     firm.page.set_input_files("[name=message_files]", [photos[RIGHT], program])
-    firm.press("Send melding")
+    firm.press("Send beskjed")
     expect(firm.page.locator("main")).to_contain_text("Denne filtypen kan ikke")
     expect(documents_of(caseworker, asked)).not_to_contain_text("stoppekran")
 
-    firm.press("Send melding")
+    firm.press("Send beskjed")
     expect(firm.page.locator("#meldinger")).to_contain_text("Se bildet av stoppekranen.")
     expect(documents_of(caseworker, asked).locator("li", has_text="stoppekran")).to_have_count(1)
 

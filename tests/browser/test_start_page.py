@@ -66,9 +66,9 @@ def test_start_list_and_search_show_their_first_result_without_scrolling(
     on_first_screen(first)
     page.click(".filtering > summary")
     page.get_by_label("Kontaktperson").select_option(index=1)
-    page.get_by_label("Montør").select_option("Mons Muffe")
+    page.get_by_label("Fagansvarlig").select_option("Mons Muffe")
     phone.press("Vis")
-    expect(page.locator("#saksliste li")).to_have_text([re.compile("Montør: Mons Muffe")])
+    expect(page.locator("#saksliste li")).to_have_text([re.compile("Fagansvarlig: Mons Muffe")])
     on_first_screen(first)
 
     page.get_by_label("Søk i sakene").fill("kundesen")

@@ -92,7 +92,7 @@ def test_message_with_a_lost_response_is_sent_once_with_its_file(
     new_client: NewWindow, case: str, inputs: dict[str, Path]
 ) -> None:
     for portal, who, button in (
-        ("contractor", FIRM_ADMIN, "Send melding"),
+        ("contractor", FIRM_ADMIN, "Send beskjed"),
         ("operator", STAFF["caseworker"], "Send til foretaket"),
     ):
         window = new_client(portal)
@@ -163,10 +163,10 @@ def test_colleagues_earlier_change_does_not_discard_typed_text(
 def test_form_submitted_offline_is_sent_once_on_reconnect(new_client: NewWindow, case: str) -> None:
     firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN, at=f"/saker/{case}")
-    firm.unfold("Meldinger")
+    firm.unfold("Beskjeder")
     write(firm, WORDS)
     firm.page.context.set_offline(True)
-    firm.page.get_by_role("button", name="Send melding").click()
+    firm.page.get_by_role("button", name="Send beskjed").click()
     expect(firm.page.locator("#offline")).to_be_in_viewport()
     expect(firm.page.locator("#offline")).to_contain_text("Det du skriver, er tatt vare på her.")
     expect(firm.page.locator(MESSAGE)).to_have_value(WORDS)

@@ -155,7 +155,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(
     firm = new_client(viewport=SIZES[0], java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     page = firm.page
-    firm.unfold("Meldinger")
+    firm.unfold("Beskjeder")
     page.locator("#meldinger").get_by_role("link", name=REPORT).click()
     expect(page.locator(".viewer [role=status]")).to_contain_text("Side 1 av")
     page.get_by_role("link", name="Neste side").click()
@@ -165,7 +165,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(
     expect(page.locator(".viewer [role=status]")).to_contain_text("Side 2 av")
     page.get_by_role("link", name="Lukk").click()
     expect(page.locator(".viewer")).to_have_count(0)
-    firm.unfold("Meldinger")
+    firm.unfold("Beskjeder")
     page.locator("#meldinger").get_by_role("link", name=METHOD).click()
     expect(page.locator(".sheet image")).to_be_attached()
     page.get_by_role("link", name="Les som tekst").click()

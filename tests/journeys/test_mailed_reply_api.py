@@ -46,4 +46,4 @@ def test_an_apple_mail_reply_reaches_the_case(
         assert download.headers["Content-Type"] == "message/rfc822"
         assert download.headers["Content-Disposition"].startswith("attachment")
     assert other_firm.request("GET", original).status_code == 404
-    phones.next_to(address, seen, holding="står nå som en melding på saken")
+    phones.next_to(address, seen, holding="står nå som en beskjed på saken")

@@ -98,7 +98,7 @@ def test_a_message_precedes_its_files_and_is_entered_once(store: ObjectStore) ->
     event = message("Vi godtar #panic[PE 32] her", file.document_id)
     consume(event, event)
     numbered = {each.journal_number: each for each in whole_journal()}
-    assert (len(numbered), numbered[3].title) == (4, "Melding til foretaket")
+    assert (len(numbered), numbered[3].title) == (4, "Beskjed til foretaket")
     assert numbered[4].document_id == file.document_id
     assert "Vi godtar #panic[PE 32] her" in text_of(store, numbered[3].document_id)
 

@@ -26,7 +26,7 @@ def test_sms_and_subject_begin_with_the_job(known: Driver) -> None:
     known.consume(happened(MessagesWaiting, to="firm", count=1, **JOB))
     [text], [subject] = sent(known)
     assert text.startswith("Storgata 1, Kari Kunde, Ordre 4471. Eksempel vann og avløp har skrevet")
-    assert subject == "Storgata 1, Kari Kunde, Ordre 4471 – Ny melding i sak VA-2026-000123"
+    assert subject == "Storgata 1, Kari Kunde, Ordre 4471 – Ny beskjed i sak VA-2026-000123"
 
 
 def test_an_event_of_an_earlier_release_gives_the_address_alone(known: Driver) -> None:

@@ -82,7 +82,7 @@ async def test_closed_case_requests_no_further_input(client: AsyncClient, bus: B
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
     assert "Se dokumentasjonen" in page
     assert "Lever dokumentasjon" not in page
-    assert "Har dere vedlegg, sender dere dem i en melding" in page
+    assert "Har dere vedlegg, sender dere dem i en beskjed" in page
 
 
 @pytest.mark.parametrize(

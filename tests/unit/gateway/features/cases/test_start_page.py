@@ -102,7 +102,7 @@ async def test_a_row_leads_with_the_job_and_escapes_it(client: AsyncClient, bus:
     bus.answer(ListCases, CasePage(items=[row("x", matched_answers=matched, **job)]))
     page = await opened(client, "/saker?q=3456")
     assert ">Storgata 1, &lt;b&gt;Kari, 4471</a>" in page
-    assert "Montør: Mons" in page
+    assert "Fagansvarlig: Mons" in page
     assert 'Melding: <span class="strong">68123456' in page
 
 

@@ -22,5 +22,3 @@ help:
 modules:
   news: [/nyheter*, /api/v1/news*, /api/v1/operator/news*]
 always_open: [/nyheter/avslutt/*, /api/v1/news-subscriptions/*]
-permissions:
-  write_news: [editor]

@@ -57,7 +57,6 @@ posting:
     one: One letter has not been sent.
     other: "{count} letters have not been sent."
   go: Print and send
-  tab: Letters
   must_post: The letter must be posted.
   none: No letters here.
   overtaken:

@@ -57,7 +57,6 @@ posting:
     one: Ett brev er ikke sendt.
     other: "{count} brev er ikke sendt."
   go: Skriv ut og send
-  tab: Brev
   must_post: Brevet må sendes i posten.
   none: Ingen brev her.
   overtaken:

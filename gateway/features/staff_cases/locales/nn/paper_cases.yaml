@@ -57,7 +57,6 @@ posting:
     one: Eitt brev er ikkje sendt.
     other: "{count} brev er ikkje sende."
   go: Skriv ut og send
-  tab: Brev
   must_post: Brevet må sendast i posten.
   none: Ingen brev her.
   overtaken:

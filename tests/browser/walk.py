@@ -215,7 +215,7 @@ DUTY = (
     "/sok?q=vei",
     "/tavle",
     "/skjermer",
-    "/vaktstatistikk"
+    "/vaktstatistikk",
     "/vaktplan",
     "/vaktplan/varsling",
     "/hendelser",
@@ -322,7 +322,6 @@ ADMINISTRATOR = (
     "/sporing?person=Ada",
     "/sporing?since=tull",
     "/statistikk",
-    "/rapporter?vis=alt",
     "/rapporter?vis=alt",
     "/rapporter",
     "/finnes-ikke",

@@ -44,6 +44,12 @@ FROM (
     (SELECT array_agg(DISTINCT code) AS codes FROM case_type_version) AS types
 ON CONFLICT DO NOTHING
 """
+ADD_STAGES = """
+UPDATE handling_round SET untaken_days = (ended_on - started_on - firm_days) / 4, opinion_days = 0,
+    approval_days = (ended_on - started_on - firm_days) / 8
+WHERE ended_on IS NOT NULL AND untaken_days IS NULL AND case_id LIKE '0bench%'
+"""
+"""Generated cases have no history from which the periodic task could derive their stages."""
 ADD_ORDERS = """
 INSERT INTO work_order (id, utility, number, case_id, firm_id, firm, kind, status, urgent, place,
     zone, crew, starts_at, ends_at, details, wasted_trips, log, created_at)
@@ -84,6 +90,7 @@ def _add_rounds_and_orders(superuser_url: str) -> None:
                 "SET session_replication_role = replica",
                 "SELECT setseed(0.28)",
                 ADD_ROUNDS,
+                ADD_STAGES,
                 ADD_ORDERS,
                 "VACUUM (ANALYZE) handling_round, work_order",
                 "CHECKPOINT",

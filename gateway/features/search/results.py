@@ -14,7 +14,7 @@ from gateway.platform.session import Caller
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.search import LoadSearch
 from services.cases.contract.types.search import SearchContent
-from services.chassis.messages import Query, RoleMissing
+from services.chassis.messages import Query
 from services.documents.contract.archive import ARCHIVE_NUMBER, ArchivedCase
 from services.documents.contract.operations.archive import FindArchivedCases
 from services.identity.contract.operations.firms import ListFirms
@@ -71,7 +71,7 @@ async def search(caller: Caller, q: str, modules_off: Collection[str]) -> Result
     served = [kind for kind, path in _PAGES.items() if is_served(path, modules_off)]
 
     async def ask[Answer: BaseModel](request: Query[Answer], *kinds: str) -> Answer | None:
-        if not (kinds and _is_allowed(caller, request)):
+        if not (kinds and caller.may_send(request)):
             return None
         answer = await or_none(caller.call(request), within=MAX_WAIT)
         (results.unavailable if answer is None else results.searched).extend(kinds)
@@ -83,7 +83,7 @@ async def search(caller: Caller, q: str, modules_off: Collection[str]) -> Result
     load = LoadSearch(
         q=q, limit=limit, with_meters="meters" in served, with_orders="orders" in served
     )
-    number = q if ARCHIVE_NUMBER.fullmatch(q) and _is_allowed(caller, load) else ""
+    number = q if ARCHIVE_NUMBER.fullmatch(q) and caller.may_send(load) else ""
     results.content, results.firms, incidents, archived = await asyncio.gather(
         ask(load, *among("cases", "properties", "meters", "orders")),
         ask(ListFirms(q=q, limit=limit), *among("firms")),
@@ -95,11 +95,3 @@ async def search(caller: Caller, q: str, modules_off: Collection[str]) -> Result
     for kinds in (results.searched, results.unavailable):
         kinds.sort(key=KINDS.index)
     return results
-
-
-def _is_allowed[Answer: BaseModel](caller: Caller, request: Query[Answer]) -> bool:
-    try:
-        request.access.ensure(caller.actor)
-    except RoleMissing:
-        return False
-    return True

@@ -6,13 +6,14 @@ import asyncio
 from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass
-from typing import Literal
+from typing import Any, Literal
 
 from gateway.platform.modules import is_served
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from services.cases.contract.operations import waiting_work as cases
-from services.chassis.messages.waiting_work import WorkItem
+from services.chassis.messages import Query
+from services.chassis.messages.waiting_work import WaitingWork, WorkItem
 from services.documents.contract.operations import waiting_work as documents
 from services.identity.contract.operations import waiting_work as identity
 from services.notify.contract.operations import waiting_work as notify
@@ -96,14 +97,19 @@ class Waiting:
 async def load_waiting(
     caller: Caller, modules_off: Collection[str], *, within: float, with_items: bool = False
 ) -> Waiting:
-    """Ask each service once, and wait at most `within` seconds. Never raises."""
-    *others, duty = await asyncio.gather(
-        or_none(caller.call(cases.GetWaitingWork(with_items=with_items)), within=within),
-        or_none(caller.call(documents.GetWaitingWork()), within=within),
-        or_none(caller.call(identity.GetWaitingWork()), within=within),
-        or_none(caller.call(notify.GetWaitingWork(with_items=with_items)), within=within),
-    )
-    replies = [each for each in (*others, duty) if each]
+    """Ask each service that has work for the caller's roles once. Never raises.
+
+    `within` is the longest wait in seconds.
+    """
+    requests: list[Query[Any]] = [
+        cases.GetWaitingWork(with_items=with_items),
+        documents.GetWaitingWork(),
+        identity.GetWaitingWork(),
+        notify.GetWaitingWork(with_items=with_items),
+    ]
+    calls = [or_none(caller.call(x), within=within) for x in requests if caller.may_send(x)]
+    replies: list[WaitingWork] = [each for each in await asyncio.gather(*calls) if each]
+    duty = next((x for x in replies if isinstance(x, notify.WaitingWorkOnCall)), None)
     counts = Counter[str]()
     for reply in replies:
         counts.update(reply.counts)
@@ -112,5 +118,5 @@ async def load_waiting(
         counts={kind: counts[kind] for kind in served if kind in counts},
         items={kind: items for reply in replies for kind, items in reply.items.items()},
         on_call=duty.on_call if duty and "duty_centre" not in modules_off else None,
-        is_complete=len(replies) == len(others) + 1,
+        is_complete=len(replies) == len(calls),
     )

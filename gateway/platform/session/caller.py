@@ -12,7 +12,7 @@ from gateway.platform.session.csrf import csrf_token
 from gateway.settings import Portal
 from services.chassis import clock
 from services.chassis.i18n import Language
-from services.chassis.messages import Actor, Request
+from services.chassis.messages import Actor, Request, RoleMissing
 from services.identity.contract.operations.origin import Caller as Origin
 from services.identity.contract.types.login import CheckedSession
 
@@ -78,6 +78,14 @@ class Caller:
     def signed_out(self) -> Caller:
         """Return a copy of the caller without a session."""
         return replace(self, secret="", by_cookie=False, session=None)
+
+    def may_send[Reply: BaseModel](self, request: Request[Reply]) -> bool:
+        """Return whether the caller has a role for the request. The service checks it anew."""
+        try:
+            request.access.ensure(self.actor)
+        except RoleMissing:
+            return False
+        return True
 
     async def call[Reply: BaseModel](self, request: Request[Reply], *, step: str = "") -> Reply:
         """Call a service as this caller. Raises RemoteRefusal, ServiceUnavailable, CallTimedOut.

@@ -81,16 +81,17 @@ def test_each_page_stays_within_its_budget(firm_admin, staff, cost_of):
 def test_the_start_page_and_the_search_stay_within_the_budget_for_all_roles(
     firm_admin, staff, cost_of
 ):
-    office, administrator = staff("approver"), staff("administrator")
-    busy_case(firm_admin, staff("caseworker"), office)
+    administrator = staff("administrator")
+    busy_case(firm_admin, staff("caseworker"), staff("approver"))
     sent_in(firm_admin, "RORM")
     administrator.post(
         "/operator/case-rules", {"kind": "routing", "name": "Nord", "to_zone": "nord"}
     )
-    [person] = administrator.get("/operator/staff", params={"q": "Geir"})["items"]
+    [person] = administrator.get("/operator/staff", params={"q": "Arild"})["items"]
     administrator.post(
         f"/operator/staff/{person['person_id']}/roles", {"roles": get_args(StaffRole)}
     )
+    office = staff("archivist")  # logs in now, since a session's roles are cached for a moment
 
     for path in (
         "/i-dag",

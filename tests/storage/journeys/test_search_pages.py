@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 
 import pytest
 
+from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import ServiceUnavailable
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -173,12 +174,14 @@ def test_an_unavailable_service_is_named(user, things, local_portal, monkeypatch
     assert hits(tab, things) == expected
 
 
-def test_a_module_that_is_off_is_not_searched(user, things):
-    administrator, switch = user("administrator"), "/operator/utility/modules"
-    administrator.request_json("PUT", switch, json={"off": ["meters"]})
+@pytest.mark.parametrize(
+    ("module", "thing"), [("meters", "meter"), ("orders", "order"), ("duty_centre", "incident")]
+)
+def test_a_module_that_is_off_is_not_searched(user, things, monkeypatch, module, thing):
+    administrator = user("administrator")
+    monkeypatch.setattr(PortalAddresses, "modules_off", lambda *_: frozenset({module}))
     found = hits(searched(administrator, "Kvernhusveien 12"), things)
-    administrator.request_json("PUT", switch, json={"off": []})
-    assert found == {"case", "property", "order", "incident"}
+    assert found == {*AT_ADDRESS, "incident"} - {thing}
 
 
 @pytest.mark.usefixtures("things")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.contract.readers import OPINION_GIVERS
 from services.chassis.messages import Query
 from services.chassis.messages.access import staff
 from services.chassis.messages.waiting_work import WaitingWork
@@ -10,6 +11,6 @@ from services.chassis.messages.waiting_work import WaitingWork
 class GetWaitingWork(Query[WaitingWork]):
     """Count the casework and orders that wait for the caller's roles."""
 
-    access = staff()
+    access = staff(*OPINION_GIVERS)
 
     with_items: bool = False

@@ -10,4 +10,4 @@ from services.chassis.messages.waiting_work import WaitingWork
 class GetWaitingWork(Query[WaitingWork]):
     """Count the firms and qualifications that wait for the caller's roles."""
 
-    access = staff()
+    access = staff("firm_registrar", "administrator")

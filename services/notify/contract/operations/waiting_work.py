@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.chassis.messages import Query
 from services.chassis.messages.access import staff
 from services.chassis.messages.waiting_work import WaitingWork
+from services.notify.contract.roles import NOTICE_AUTHORS
 from services.notify.contract.types.on_call import OnCallNow
 
 
@@ -17,6 +18,6 @@ class WaitingWorkOnCall(WaitingWork):
 class GetWaitingWork(Query[WaitingWorkOnCall]):
     """Count the incidents, notices and content that wait for the caller's roles."""
 
-    access = staff()
+    access = staff(*NOTICE_AUTHORS, "editor")
 
     with_items: bool = False

@@ -44,7 +44,7 @@ ASKED: dict[tuple[Portal, Language], dict[str, str]] = {
         "hvor leverer jeg ferdigmelding": "arbeidet#meld-arbeidet-ferdig",
         "sluttdokumentasjon": "arbeidet#send-sluttdokumentasjonen",
         "melde fra om oppstart av arbeidet": "arbeidet#meld-oppstart",
-        "snakke med saksbehandler": "skrive-til-oss#send-en-melding",
+        "snakke med saksbehandler": "skrive-til-oss#send-en-beskjed",
         "klage på vedtaket": "under-saken#klage-og-omgjoring",
         "klagefrist": "under-saken#klage-og-omgjoring",
         "vannlekkasje i veien": "akutt",

@@ -81,3 +81,11 @@ async def test_the_api_has_a_null_for_what_is_not_counted(as_staff, bus):
 async def test_other_pages_do_not_wait_for_the_count(as_staff, bus):
     assert 'id="menu-count"' in (await as_staff.get("/administrasjon")).text
     assert bus.of(cases.GetWaitingWork) == []
+
+
+async def test_a_service_without_work_for_the_role_is_not_asked(staff_client, bus):
+    answer(bus, cases={}, documents={})
+    page = await staff_client.get("/i-dag", headers=log_in(bus, "caseworker"))
+
+    assert "Ingenting venter" in page.text
+    assert bus.of(identity.GetWaitingWork) == bus.of(notify.GetWaitingWork) == []

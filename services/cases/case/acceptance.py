@@ -74,9 +74,10 @@ def _complete(
     for item, document_ids in done.files.items():
         delivery = completion.get_or_add(work.session, row.id, item)
         delivery.status, delivery.document_ids, delivery.reason = "approved", document_ids, ""
-        delivery.delivered_at, delivery.delivered_by = row.submitted_at, row.contact
         delivery.checked_at, delivery.checked_by = work.now, checked_by
-        case.emit(ItemDelivered, item=item, document_ids=document_ids)
+        if document_ids:  # an item that is approved without a delivery is waived
+            delivery.delivered_at, delivery.delivered_by = row.submitted_at, row.contact
+            case.emit(ItemDelivered, item=item, document_ids=document_ids)
     facts = {"completed_on": done.completed_on.isoformat(), "reason": ""}
     case.apply("deliver_completion", facts=facts, actor=Actor.system("cases", row.utility))
     # Set after the transition, so that obligations run from today: the firm did not cause the wait.

@@ -75,6 +75,7 @@ def order_after(case: LockedCase, closing: CaseHistory) -> None:
 
 def _reviewed(item: ChecklistItem) -> ReviewedItem:
     """Classify an item. Automatic acceptance approves one without a reviewer."""
-    if item.status != "approved" or item.checked_by is None:
-        return ReviewedItem(label=item.label, review="received")
-    return ReviewedItem(label=item.label, review="approved" if item.delivered_at else "waived")
+    if item.is_waived:
+        return ReviewedItem(label=item.label, review="waived")
+    is_reviewed = item.status == "approved" and item.checked_by is not None
+    return ReviewedItem(label=item.label, review="approved" if is_reviewed else "received")

@@ -136,6 +136,12 @@ def test_accepting_a_finished_swap_on_paper_bills_it_also_after_a_firm_is_attach
     ]
 
 
+def test_a_photo_that_a_notice_on_paper_lacks_is_waived_and_not_shown_as_delivered(life):
+    [photo] = accept(life, on_paper(life)).checklist.items
+
+    assert (photo.status, photo.delivered_at, photo.document_ids) == ("approved", None, [])
+
+
 def test_a_firm_sends_the_new_number_after_the_case_has_closed(life):
     load(life, ROW)
     case = life.town.submit("VMAL", **swap("1000", None, properties=[PLACE]))

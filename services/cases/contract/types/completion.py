@@ -126,6 +126,11 @@ class ChecklistItem(Message):
         """Whether the firm may withdraw a file. Submitted documentation must stay complete."""
         return self.is_unseen and (not is_submitted or len(self.document_ids) > 1)
 
+    @property
+    def is_waived(self) -> bool:
+        """Whether the item was approved although nothing was delivered."""
+        return self.status == "approved" and self.delivered_at is None
+
 
 class Checklist(Message):
     """The documentation items and conditions that must be approved before a case can end."""

@@ -240,6 +240,7 @@ work:
     delivered: Uploaded
     returned: Needs correcting
     approved: Approved
+  waived: Not required
   nothing_missing: Nothing is missing
   add_files: Attach files
   to_case: Back to the case

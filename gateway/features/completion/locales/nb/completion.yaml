@@ -240,6 +240,7 @@ work:
     delivered: Levert
     returned: Må rettes
     approved: Godkjent
+  waived: Ikke krevd
   nothing_missing: Ingenting mangler
   add_files: Legg ved filer
   to_case: Tilbake til saken

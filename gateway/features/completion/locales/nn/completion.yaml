@@ -240,6 +240,7 @@ work:
     delivered: Levert
     returned: Må rettast
     approved: Godkjent
+  waived: Ikkje kravd
   nothing_missing: Ingenting manglar
   add_files: Legg ved filer
   to_case: Tilbake til saka

@@ -133,7 +133,7 @@ acceptance:
   remark_heading: Remark
   next_heading: What happens next?
   next: If you need us to work on the public network, arrange it with us before you start. The case in the portal shows what to deliver when the work is complete.
-  done: "You reported that the work was completed on {day}. The attachments to the notice count as its documentation, and the case is closed."
+  done: "You reported that the work was completed on {day}. The notice and any attachments count as its documentation, and the case is closed."
   duty: "Still to do: {duty}. Due by {day}."
 statement:
   work_heading: What the statement concerns

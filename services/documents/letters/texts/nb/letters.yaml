@@ -133,7 +133,7 @@ acceptance:
   remark_heading: Merknad
   next_heading: Hva skjer nå?
   next: Trenger dere oss på det offentlige nettet, må det være avtalt før dere starter. Saken i Entreprenørportalen viser hva dere skal levere når arbeidet er ferdig.
-  done: "Dere har meldt at arbeidet var ferdig {day}. Vedleggene i meldingen gjelder som dokumentasjon, og saken er avsluttet."
+  done: "Dere har meldt at arbeidet var ferdig {day}. Meldingen og eventuelle vedlegg gjelder som dokumentasjon, og saken er avsluttet."
   duty: "Dette gjenstår: {duty}. Fristen er {day}."
 statement:
   work_heading: Dette gjelder uttalelsen

@@ -133,7 +133,7 @@ acceptance:
   remark_heading: Merknad
   next_heading: Kva skjer no?
   next: Treng de oss på det offentlege nettet, må det vere avtalt før de startar. Saka i Entreprenørportalen viser kva de skal levere når arbeidet er ferdig.
-  done: "De har meldt at arbeidet var ferdig {day}. Vedlegga i meldinga gjeld som dokumentasjon, og saka er avslutta."
+  done: "De har meldt at arbeidet var ferdig {day}. Meldinga og eventuelle vedlegg gjeld som dokumentasjon, og saka er avslutta."
   duty: "Dette står att: {duty}. Fristen er {day}."
 statement:
   work_heading: Dette gjeld fråsegna

@@ -71,8 +71,7 @@ def test_staff_read_the_report_and_find_overdue_obligations(
     staff.page.context.add_init_script(path=AXE)
     staff.log_in(*STAFF["caseworker"], at=f"/saker/{closed}")
     expect(staff.page.locator("section[aria-labelledby=plikter]")).to_contain_text(REPORT)
-    staff.open("/i-dag")
-    staff.page.click("main a[href='/plikter']")
+    staff.open("/plikter")
     expect(staff.page.locator("h1")).to_have_text("Forfalte oppgaver")
     assert beyond_the_edge(staff.page) == 0
     assert staff.page.evaluate(READABLE) == []

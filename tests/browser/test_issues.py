@@ -22,6 +22,7 @@ def test_problem_is_reported_anonymously_and_resolved(
     visitor = new_client(viewport=SIZES[0], java_script_enabled=False)
     page = visitor.page
     visitor.open("/katalog/RORM")
+    page.click("#om-portalen > summary")
     page.get_by_role("contentinfo").get_by_role("link", name="Meld en feil").click()
     expect(page.locator(".facts")).to_contain_text("/katalog/RORM")
     page.fill("[name=text]", f"Jeg finner ikke skjemaet {mark}")

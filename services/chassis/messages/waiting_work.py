@@ -22,6 +22,9 @@ class WorkItem(Message):
     place: str
     at: datetime | None
     """A case's deadline, an order's start, or when an incident was reported."""
+    state: str = ""
+    severity: int | None = None
+    """With `state`, only for an incident."""
 
 
 class WaitingWork(Message):

@@ -17,6 +17,13 @@ REFERENCE = re.compile(rf"[AT]-[{ALPHABET}]{{{LENGTH}}}")
 """The format of an incident reference: `A-` for an emergency, `T-` for a test alarm."""
 
 
+def typed_reference(typed: str) -> str:
+    """Return the reference that a text may be, also without its `A-`; otherwise an empty string."""
+    letters = re.sub("[ -]", "", typed.upper())
+    reference = f"{letters[:-LENGTH] or 'A'}-{letters[-LENGTH:]}"
+    return reference if REFERENCE.fullmatch(reference) else ""
+
+
 def new_reference() -> str:
     """Return a random incident reference (one of 700 million). The spool rejects a duplicate."""
     return "A-" + "".join(secrets.choice(ALPHABET) for _ in range(LENGTH))

@@ -28,6 +28,7 @@ from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.rules.transitions import next_step, open_steps
 from services.notify.incidents.store import incident_list, incident_log, incidents
 from services.notify.incidents.texts import describe_place, reporter_name
+from services.notify.on_call.store import escalation
 from services.notify.outages import areas
 from services.notify.public_notices import store as public_notices
 from services.notify.public_notices.rules import follow_ups
@@ -120,6 +121,7 @@ def whole_view(work: Work, incident: Incident) -> IncidentView:
             for each in colleagues
             if each.person_id not in (reader, incident.acknowledged_by_id)
         ],
+        has_one_phone=incident.state == incidents.OPEN and _has_one_phone(work, incident),
         is_water_off=water.is_off(session, incident),
         is_reported_off=water.is_reported_off(session, incident),
         is_unannounced=bool(water.unannounced(work, incident)),
@@ -129,6 +131,11 @@ def whole_view(work: Work, incident: Incident) -> IncidentView:
         log=_log(session, (incident, *parts)),
         notices=_notices(session, [each.reference for each in (incident, *parts)], at),
     )
+
+
+def _has_one_phone(work: Work, incident: Incident) -> bool:
+    rounds = escalation.rounds(work.session, [incident.utility], work.now)
+    return len({step.phone for step in rounds[incident.utility, incident.severity]}) == 1
 
 
 def _nearby(session: Session, incident: Incident, places: Sequence[Place]) -> list[Incident]:

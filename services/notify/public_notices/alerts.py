@@ -80,6 +80,8 @@ def preview(work: Work, draft: PublicNotice) -> str:
     """Return the SMS of a draft, in bokmål."""
     utility = find_utility(work.session, draft.utility)
     values = alert_texts.of_notice(draft).values("nb", is_sms=True)
+    if utility:
+        values = links.at_utility(values, (utility.contractor_url, utility.operator_url))
     own = {"utility": utility.short_name if utility else "", "stop_link": "…"}
     return sms_of(subscribers.ALERT, "nb", values | own)
 

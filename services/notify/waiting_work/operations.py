@@ -20,7 +20,14 @@ def get_waiting_work(request: GetWaitingWork, work: Work) -> WaitingWorkOnCall:
         return WaitingWorkOnCall(counts=counts)
     rows = incident_list.for_utility(work.session, work.actor.utility, open_only=True)
     incidents = [
-        WorkItem(key=x.reference, number=x.reference, place=x.place, at=x.reported_at)
+        WorkItem(
+            key=x.reference,
+            number=x.reference,
+            place=x.place,
+            at=x.reported_at,
+            state=x.state,
+            severity=x.severity,
+        )
         for x in map(view, rows[:MAX_ITEMS])
     ]
     return WaitingWorkOnCall(

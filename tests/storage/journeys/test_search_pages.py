@@ -152,6 +152,12 @@ def test_a_whole_number_opens_its_page(user, things, thing, typed):
     assert searched(user("duty"), typed.format(number.lower())).path == path
 
 
+@pytest.mark.parametrize("typed", ["{}", "a {}"])
+def test_an_incident_is_found_by_its_reference_as_a_caller_says_it(user, things, typed):
+    letters = things["incident"][1].removeprefix("A-").lower()
+    assert hits(searched(user("duty"), typed.format(letters)), things) == {"incident"}
+
+
 @pytest.mark.parametrize(
     ("kind", "q"), [("cases", "411 22 333"), ("firms", "55 50 00 03"), ("meters", "88123")]
 )

@@ -235,6 +235,8 @@ class IncidentView(IncidentRow):
     asked_phone: str = ""
     colleagues: list[Colleague] = []
     """The duty officers who can be asked to take over."""
+    has_one_phone: bool = False
+    """Whether the escalation has nobody else to call, so that it calls the same phone again."""
     is_reported_off: bool = False
     """Whether only a reporter says that the water is off."""
     is_unannounced: bool = False

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from services.chassis.norway import searched_phone
 from services.chassis.norway.places import CadastralNumber, parse
 from services.chassis.norway.streets import street_stem
-from services.notify.contract.references import is_reference
+from services.notify.contract.references import typed_reference
 from services.notify.incidents.model.incidents import BNR, GNR, REPORTER_PHONE, WORDS, Incident
 
 _WORD = re.compile(r"[^\W_]+")
@@ -28,11 +28,11 @@ def search(session: Session, utility: str, q: str, limit: int) -> Sequence[Incid
 
 def _matching(q: str) -> ColumnElement[bool]:
     """Match a reference, a reporter's phone, a plot, or whole numbers and the start of words."""
-    if is_reference(q.upper()):
-        return Incident.reference == q.upper()
     terms = (f"{street_stem(x)}:*" if x.isalpha() else x for x in _WORD.findall(q.lower()))
     query = func.to_tsquery("simple", " & ".join(terms))
     found: list[ColumnElement[bool]] = [literal_column(WORDS).bool_op("@@")(query)]
+    if reference := typed_reference(q):
+        found.append(Incident.reference == reference)
     if phone := searched_phone(q):
         found.append(literal_column(REPORTER_PHONE) == phone)
     if isinstance(plot := parse(q), CadastralNumber):

@@ -17,6 +17,7 @@ from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.handling import DescribeIncident, RecordStep
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
 from services.notify.contract.operations.taking import (
     AcknowledgeByText,
@@ -35,6 +36,7 @@ from tests.storage.notify.incidents.test_incidents import (
     FIRST,
     REFERENCE,
     SECOND,
+    SEED,
     escalate,
     report,
     watch,
@@ -187,6 +189,13 @@ def test_only_duty_officers_can_be_asked_and_only_for_open_incidents(two: Driver
     two.request(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
     late = AskColleague(reference=REFERENCE, person_id="kolbein")
     assert two.refused(late, DUTY) == "IncidentMovedOn"
+
+
+@pytest.mark.parametrize(("phones", "has_one"), [([FIRST], True), ([FIRST, SECOND], False)])
+def test_an_incident_says_if_nobody_else_will_be_called(two: Driver, phones, has_one) -> None:
+    two.request(SetOnCall(utility=UTILITY, on_call={"phones": phones}), SEED)
+    two.request(report())
+    assert page(two).has_one_phone == has_one
 
 
 def test_passing_on_pages_the_next_officer_immediately(two: Driver) -> None:

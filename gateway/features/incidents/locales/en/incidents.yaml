@@ -63,7 +63,7 @@ incident:
     photo_refused: Photo rejected
     remove_photo: Removed a photo
     ring_by_lifeline: Duty officer called by the backup alarm
-    ring_next: Called the next person on call
+    ring_next: Asked for another call
     ask_colleague: Asked a colleague to take over
     take_over: Took over from
     join: Merged with
@@ -151,6 +151,8 @@ incident:
     unknown: Unknown
   choose: Select
   ring_next: Call the next person on call now
+  ring_again: Call the person on call again now
+  one_phone: "No one else will be called. Add a backup or a fallback phone:"
   take_over: Take over the incident
   take_over_from: Take over from {name}
   take_over_words: "{name} will get an SMS saying that you have taken over."

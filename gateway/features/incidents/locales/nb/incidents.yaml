@@ -63,7 +63,7 @@ incident:
     photo_refused: Bilde ble ikke tatt imot
     remove_photo: Fjernet et bilde
     ring_by_lifeline: Vakten ringt av reservealarmen
-    ring_next: Ringte neste på vaktlisten
+    ring_next: Ba om ny oppringning
     ask_colleague: Ba en kollega ta over
     take_over: Tok over etter
     join: Slått sammen med
@@ -151,6 +151,8 @@ incident:
     unknown: Ukjent
   choose: Velg
   ring_next: Ring neste på vaktlisten nå
+  ring_again: Ring vakten igjen nå
+  one_phone: "Ingen andre blir ringt. Legg inn en bakvakt eller en reservetelefon:"
   take_over: Ta over hendelsen
   take_over_from: Ta over etter {name}
   take_over_words: '{name} får SMS om at du har tatt over.'

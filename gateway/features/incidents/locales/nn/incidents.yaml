@@ -63,7 +63,7 @@ incident:
     photo_refused: Bilete vart ikkje teke imot
     remove_photo: Fjerna eit bilete
     ring_by_lifeline: Vakta ringt av reservealarmen
-    ring_next: Ringde neste på vaktlista
+    ring_next: Bad om ny oppringing
     ask_colleague: Bad ein kollega ta over
     take_over: Tok over etter
     join: Slått saman med
@@ -151,6 +151,8 @@ incident:
     unknown: Ukjend
   choose: Vel
   ring_next: Ring neste på vaktlista no
+  ring_again: Ring vakta igjen no
+  one_phone: "Ingen andre blir ringde. Legg inn ei bakvakt eller ein reservetelefon:"
   take_over: Ta over hendinga
   take_over_from: Ta over etter {name}
   take_over_words: '{name} får SMS om at du har teke over.'

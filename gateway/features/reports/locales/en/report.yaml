@@ -9,9 +9,7 @@ report:
   this_period: This period
   year_before: The year before
   mean_days: '{days} days'
-  in_cases:
-    one: (one case)
-    other: ({count} cases)
+  in_cases: (in {number} of {of} cases)
   figure:
     untaken: Waiting to be taken
     handling: Being handled

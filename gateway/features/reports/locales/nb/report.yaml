@@ -9,9 +9,7 @@ report:
   this_period: Perioden
   year_before: Året før
   mean_days: '{days} dager'
-  in_cases:
-    one: (én sak)
-    other: ({count} saker)
+  in_cases: (i {number} av {of} saker)
   figure:
     untaken: Venter på å bli tatt
     handling: Under behandling

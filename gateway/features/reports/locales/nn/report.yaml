@@ -9,9 +9,7 @@ report:
   this_period: Perioden
   year_before: Året før
   mean_days: '{days} dagar'
-  in_cases:
-    one: (éi sak)
-    other: ({count} saker)
+  in_cases: (i {number} av {of} saker)
   figure:
     untaken: Ventar på å bli teken
     handling: Under behandling

@@ -142,8 +142,8 @@ async def test_all_chapters_are_shown_in_each_language(
 @pytest.mark.parametrize(
     ("filters", "text"),
     [
-        ("figure=approval&since=2025-12-01&until=2026-01-31", "6,5 dager (2 saker)"),
-        ("figure=approval&since=2024-12-01&until=2025-01-31", "2,5 dager (2 saker)"),
+        ("figure=approval&since=2025-12-01&until=2026-01-31", "6,5 dager (i 2 av 3 saker)"),
+        ("figure=approval&since=2024-12-01&until=2025-01-31", "2,5 dager (i 2 av 3 saker)"),
         ("figure=backlog&since=2025-12-01&until=2026-01-31", "41"),
         ("figure=backlog&since=2024-12-01&until=2025-01-31", "17"),
         ("figure=received&since=2026-01-01&until=2026-01-31", "4"),

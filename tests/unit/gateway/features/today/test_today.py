@@ -89,3 +89,13 @@ async def test_a_service_without_work_for_the_role_is_not_asked(staff_client, bu
 
     assert "Ingenting venter" in page.text
     assert bus.of(identity.GetWaitingWork) == bus.of(notify.GetWaitingWork) == []
+
+
+async def test_an_incident_shows_its_severity_and_state(as_staff, bus):
+    item = WorkItem(key="A-222222", number="", place="Lia 1", at=None, state="reported", severity=1)
+    found = notify.WaitingWorkOnCall(counts={"incidents": 1}, items={"incidents": [item]})
+    bus.answer(notify.GetWaitingWork, found)
+    page = (await as_staff.get("/i-dag")).text
+
+    row = page.partition("Lia 1")[2].partition("</li>")[0]
+    assert re.findall(r'data-color="(\w+)"', row) == ["danger", "danger"]

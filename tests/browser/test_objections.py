@@ -30,7 +30,7 @@ def test_preview_accepts_only_with_a_confirmation(
     case_id, desk = opposed(testbed), new_client("operator", viewport=WIDE)
     desk.log_in(*STAFF["caseworker"])
     preview = desk.page.locator("#forhandsvisning")
-    for confirmed, result in ((False, "har sendt en melding"), (True, "tatt til etterretning")):
+    for confirmed, result in ((False, "har sendt en beskjed"), (True, "tatt til etterretning")):
         desk.open(f"/?vis=alle&se={case_id}")
         expect(preview).to_contain_text(STOP)
         preview.get_by_role("checkbox").set_checked(confirmed)
@@ -46,7 +46,7 @@ def test_message_is_confirmed_and_the_acceptance_undone_without_scripts(
     desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     page = desk.page
     page.click("[data-main-action]")
-    expect(page.locator(".summary")).to_contain_text("har sendt en melding")
+    expect(page.locator(".summary")).to_contain_text("har sendt en beskjed")
     expect(page.locator("#innvendinger")).to_contain_text(STOP)
     page.check("#innvendinger input")
     desk.finish("Ta til etterretning")

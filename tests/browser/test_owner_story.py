@@ -39,7 +39,7 @@ def staff_window(new_client, role, path):
 
 def send(window, button, **fields):
     for name, value in fields.items():
-        window.page.fill(f"[name={name}] >> visible=true", value)
+        window.page.fill(f"main [name={name}] >> visible=true", value)
     with window.page.expect_navigation():
         window.press(button)
 

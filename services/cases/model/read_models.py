@@ -42,6 +42,8 @@ class CaseDocument(Base):
     kind: Mapped[str]
     state: Mapped[Literal["quarantined", "accepted", "rejected", "removed"]] = mapped_column(Text)
     uploader_id: Mapped[str]
+    firm_id: Mapped[str | None]
+    """The uploader's firm."""
     heard_at: Mapped[datetime]
     sent_at: Mapped[datetime | None]
     """When the file was submitted and became part of the case; None until then."""
@@ -56,9 +58,10 @@ class CaseDocument(Base):
     shielding_revision: Mapped[int] = mapped_column(default=0)
 
     def is_unsent_of(self, actor: Actor) -> bool:
-        """Return whether the actor uploaded the file and has neither submitted nor removed it."""
+        """Return whether the actor or their firm uploaded the file, and it is still unsubmitted."""
         is_there = self.sent_at is None and self.state != "removed"
-        return is_there and self.uploader_id == actor.user_id
+        is_of_firm = bool(self.firm_id) and self.firm_id == actor.firm_id
+        return is_there and (self.uploader_id == actor.user_id or is_of_firm)
 
 
 class KnownFirm(Base):

@@ -51,6 +51,7 @@ def upsert_from_event(
         kind=event.kind,
         state=state,
         uploader_id=event.uploader_id if isinstance(event, DocumentUploaded) else "",
+        firm_id=event.firm_id if isinstance(event, DocumentUploaded) else None,
         heard_at=work.now,
         sent_at=None if unsent else work.now,
         **facts,

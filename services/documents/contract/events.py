@@ -44,8 +44,10 @@ class DocumentUploaded(DocumentEvent):
 
     unaudited: ClassVar[frozenset[str]] = _UNSENT
     uploader_id: str = ""
+    firm_id: str | None = None
+    """The uploader's firm."""
     unsent: bool = False
-    """Whether the file is still unsubmitted and private to its author."""
+    """Whether the file is still unsubmitted."""
     size: int
     answers: str | None = None
 

@@ -114,6 +114,7 @@ class LockedDocument:
             DocumentUploaded(
                 **self._facts(),
                 uploader_id=row.uploader_id,
+                firm_id=row.firm_id,
                 unsent=row.sent_at is None,
                 size=row.size,
                 answers=row.answers,

@@ -200,7 +200,7 @@ class Document(Base):
     uploader_name: Mapped[str]
     created_at: Mapped[datetime]
     sent_at: Mapped[datetime | None]
-    """When the document was submitted to the case. None while it is private to its author."""
+    """When the document was submitted to the case. None until then."""
     removed_at: Mapped[datetime | None]
     """When the document was soft-deleted. A periodic task then erases it."""
     journal_number: Mapped[int | None]

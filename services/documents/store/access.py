@@ -31,6 +31,8 @@ _IS_REPORT = CaseAccess.number == CaseAccess.case_id
 Their reference number is stored as both the case id and the case number.
 """
 _IS_ISSUE = and_(_IS_REPORT, CaseAccess.case_id.startswith(ISSUE))
+_PERSONAL_FORMS = ("message", "supplement", "appeal")
+"""The values of `answers` for the forms that one user writes and sends."""
 _MAIN = aliased(CaseAccess, name="main_case")
 
 
@@ -76,7 +78,7 @@ def readable_by(actor: Actor) -> ColumnElement[bool]:
 
     These are the documents of visible cases, those shared with one, and a replaced firm's own
     submissions. Firms never see internal entries or those shielded from them, even their own.
-    Unsubmitted files are private to their author.
+    `is_unsent_of` says who may read an unsubmitted file.
     """
     own = and_(previously_had_by(actor), Document.firm_id == actor.firm_id)
     seen = or_(visible_to(actor), own)
@@ -107,14 +109,16 @@ def is_unsent_of(actor: Actor) -> ColumnElement[bool]:
     """Filter to files that the actor has attached to a form, reply or message but not yet
     submitted.
 
-    A draft is shared within its firm, and so are the draft's files.
+    A firm's users share the files of a draft, and those for what the firm owes: a documentation
+    item, an item of a deficiency letter or an obligation.
     """
     unsent = and_(Document.sent_at.is_(None), Document.removed_at.is_(None))
     own = Document.uploader_id == actor.user_id
     if actor.audience != "contractor":
         return and_(unsent, own, Document.journal_type != "I")
     in_own_draft = and_(CaseAccess.number.is_(None), CaseAccess.firm_id == actor.firm_id)
-    return and_(unsent, or_(own, in_own_draft), Document.journal_type == "I")
+    is_owed = and_(Document.firm_id == actor.firm_id, Document.answers.not_in(_PERSONAL_FORMS))
+    return and_(unsent, or_(own, in_own_draft, is_owed), Document.journal_type == "I")
 
 
 def is_on_side_of(actor: Actor, firm_id: InstrumentedAttribute[str | None]) -> ColumnElement[bool]:

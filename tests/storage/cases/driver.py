@@ -144,6 +144,7 @@ class Driver:
                 kind=kind,
                 size=1000,
                 uploader_id=FIRM.user_id,
+                firm_id=FIRM.firm_id,
                 unsent=True,
             )
         )

@@ -10,7 +10,7 @@ from services.chassis.messages import Command, Nothing, OneLine, firm, staff
 
 
 class RemoveFile(Command[Nothing]):
-    """Erase a file that the caller uploaded for an answer or message and has not submitted.
+    """Erase a file that the caller, or a user of their firm, has uploaded and not submitted.
 
     Raises NothingToRemove, or DocumentNotReady with `retry_after` if the file's upload event has
     not arrived.

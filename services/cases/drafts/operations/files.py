@@ -27,7 +27,7 @@ def attach_file(request: AttachFile, work: Work) -> Nothing:
 
 
 def remove_file(request: RemoveFile, work: Work) -> Nothing:
-    """Erase a file that the caller uploaded and has not submitted.
+    """Erase a file that the caller, or a user of their firm, has uploaded and not submitted.
 
     To remove a file from a draft's form, save the form without it instead. Raises CaseNotFound,
     NothingToRemove, and DocumentNotReady with `retry_after` if the upload event has not arrived.

@@ -15,7 +15,7 @@ from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
 from services.documents.contract.events import DocumentAccepted, DocumentUploaded
 from tests.storage.cases.driver import Driver
-from tests.storage.cases.people import COLLEAGUE, FIRM
+from tests.storage.cases.people import CASEWORKER, COLLEAGUE, FIRM
 from tests.storage.cases.updates.test_documents_put_in import shielded
 
 
@@ -66,16 +66,19 @@ def test_a_refused_message_sends_no_file_and_the_next_sends_it_once(driver: Driv
     assert removed(driver) == [bad]
 
 
-def test_only_the_uploader_can_remove_a_file_and_only_if_unsent(driver: Driver) -> None:
+def test_only_the_uploaders_firm_can_remove_a_file_and_only_if_unsent(driver: Driver) -> None:
     case = driver.submitted()
     file = driver.uploaded(case)
     remove = RemoveFile(case_id=case.case_id, document_id=file)
-    assert driver.refused(remove, COLLEAGUE).code == "NothingToRemove"
+    assert driver.refused(remove, CASEWORKER).code == "NothingToRemove"
     driver.request(SendMessage(case_id=case.case_id, text="Her", document_ids=[file]), FIRM)
     assert driver.refused(remove, FIRM).code == "NothingToRemove"
     unknown = RemoveFile(case_id=case.case_id, document_id="not-heard-of")
     assert driver.refused(unknown, FIRM).retry_after == 1
     assert removed(driver) == []
+    other = driver.uploaded(case)
+    driver.request(RemoveFile(case_id=case.case_id, document_id=other), COLLEAGUE)
+    assert removed(driver) == [other]
 
 
 def test_unsent_files_are_erased_after_three_weeks_except_in_drafts(driver: Driver) -> None:

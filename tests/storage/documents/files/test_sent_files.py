@@ -66,6 +66,20 @@ def test_unsent_file_is_visible_only_to_its_uploader(store: ObjectStore, actor: 
     assert run_operation(OpenContent(document_id=document_id)).size == 2048
 
 
+@pytest.mark.parametrize(
+    ("form", "is_shared"),
+    [("pressure_test", True), ("item-1", True), ("message", False), ("appeal", False)],
+)
+def test_a_file_for_what_the_firm_owes_is_shared_with_colleagues(store, form, is_shared) -> None:
+    consume(created(), submitted(), received())
+    document_id = uploaded(store, PHOTO, answers=form).document_id
+
+    readers = [
+        each for each in (COLLEAGUE, SIRI) if document_id in {x.document_id for x in journal(each)}
+    ]
+    assert readers == ([COLLEAGUE] if is_shared else [])
+
+
 def test_drafts_files_are_visible_to_the_whole_firm(store: ObjectStore) -> None:
     consume(created())
     document_id = chosen(store)

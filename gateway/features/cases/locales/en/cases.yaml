@@ -253,7 +253,7 @@ file:
   sending: Uploading …
   quarantined: Received, being checked
   waits: Waiting to be checked and cannot be opened yet. Received {when}.
-  accepted: Checked and accepted
+  accepted: Uploaded
   rejected: Rejected.
   failed: The upload stopped. Choose the file again.
   remove: Remove file

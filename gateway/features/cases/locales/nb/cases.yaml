@@ -253,7 +253,7 @@ file:
   sending: Laster opp …
   quarantined: Mottatt, kontrolleres nå
   waits: 'Venter på kontroll, kan ikke åpnes ennå. Kom {when}.'
-  accepted: Kontrollert og godtatt
+  accepted: Lastet opp
   rejected: Avvist.
   failed: Opplastingen stoppet. Velg filen på nytt.
   remove: Fjern filen

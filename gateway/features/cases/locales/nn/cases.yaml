@@ -253,7 +253,7 @@ file:
   sending: Lastar opp …
   quarantined: Motteken, blir kontrollert no
   waits: 'Ventar på kontroll, kan ikkje opnast enno. Kom {when}.'
-  accepted: Kontrollert og godteken
+  accepted: Lasta opp
   rejected: Avvist.
   failed: Opplastinga stoppa. Vel fila på nytt.
   remove: Fjern fila

@@ -60,6 +60,8 @@ def test_a_zone_and_a_route_land_within_a_metre(
             staff.request_json(
                 "PUT", f"/operator/zones/{zone['code']}", json={"name": zone["name"]}
             )
+        in_zone = f'data-utm-zone="{epsg % 100}"'
+        until(lambda: in_zone in staff.page("/soner"), what="the gateway's cached settings")
         administrator, code = new_client("operator"), f"z{seeded.word()}"
         administrator.log_in(*STAFF["administrator"], at="/soner")
         form = administrator.page.locator("form.card")

@@ -28,6 +28,7 @@ from services.identity.contract.types.enums import StaffRole
 from services.notify.contract.operations.contacts import ListContacts
 from services.notify.contract.operations.deliveries import CheckChannels
 from services.notify.contract.operations.on_call import GetOnCall
+from services.notify.contract.operations.roster import ListRosters
 
 PointName = Literal[
     "caseworkers",
@@ -222,8 +223,13 @@ async def _has_letterhead(caller: Caller) -> bool | None:
 
 
 async def _has_on_call_staff(caller: Caller) -> bool | None:
-    found = await or_none(caller.call(GetOnCall()))
-    return None if found is None else bool(found.now)
+    """Return whether somebody is on call, and somebody else is called if they do not answer."""
+    on_call, rosters = await asyncio.gather(
+        or_none(caller.call(GetOnCall())), or_none(caller.call(ListRosters(weeks=1)))
+    )
+    if on_call is None or rosters is None:
+        return None
+    return bool(on_call.now) and rosters.has_backup
 
 
 async def _is_archiving(caller: Caller) -> bool | None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import date, time
 from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
@@ -29,6 +28,7 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.moves import OrderAction
+from services.cases.contract.types.orders import OrderView
 from services.chassis.norway import show_phone
 from services.identity.contract.operations.qualifications import GetApplicant
 
@@ -57,8 +57,6 @@ async def show_new_order(
         offer = await caller.call(ListOrderDays(kind=chosen.kind, case_id=case_id))
     if chosen and chosen.kind == "shut_off" and any(each.kind == "turn_on" for each in kinds):
         offer_on = await caller.call(ListOrderDays(kind="turn_on", case_id=case_id))
-    days = offer.items if offer else []
-    free = [(day.day, window.from_) for day in days for window in day.windows if window.free]
     return await page(
         request,
         caller,
@@ -66,12 +64,11 @@ async def show_new_order(
         case=case,
         kinds=kinds,
         chosen=chosen,
-        days=days,
+        days=offer.items if offer else [],
         days_on=offer_on.items if offer_on else [],
         offer=offer,
         offer_on=offer_on,
         offered_types=[each.code for each in catalogue.items] if catalogue else [],
-        first_free=min(free, default=(date.min, time.min)),
         on_site=await _on_site(caller, case) if chosen else "",
     )
 
@@ -160,25 +157,33 @@ async def list_orders(request: Request, caller: Contractor, cursor: str = "") ->
 async def show_order(request: Request, caller: Contractor, order_id: str) -> Response:
     """Show an order with alternative time windows and any prerequisites still unanswered."""
     order = await caller.call(GetOrder(order_id=order_id))
-    days, asks = None, []
-    if any(action.name == "change" and action.enabled for action in order.actions):
+    case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
+    turn_on = following_turn_on(order, case.orders if case else [])
+    days, days_on, asks = None, None, []
+    if _may_change(order):
         query = ListOrderDays(kind=order.kind, case_id=order.case.case_id)
         days, rules = await asyncio.gather(
             or_none(caller.call(query)), caller.call(GetOrderRules())
         )
         rule = next(each for each in rules.kinds if each.kind == order.kind)
         asks = [name for name in rule.asks if getattr(order.details, name) is None]
-    case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
+        if turn_on and turn_on.window and len(turn_on.outage_ids) == 1 and _may_change(turn_on):
+            days_on = await or_none(caller.call(query.model_copy(update={"kind": "turn_on"})))
     return await page(
         request,
         caller,
         "contractor/order.html",
         order=order,
         case=case,
-        turn_on=following_turn_on(order, case.orders if case else []),
+        turn_on=turn_on,
         days=days.items if days else [],
+        days_on=days_on.items if days_on else [],
         asks=asks,
     )
+
+
+def _may_change(order: OrderView) -> bool:
+    return any(action.name == "change" and action.enabled for action in order.actions)
 
 
 MOVES: dict[str, type[OrderAction]] = {
@@ -196,6 +201,8 @@ async def move_order(request: Request, caller: Contractor, order_id: str, move: 
     fields: dict[str, Any] = {}
     if move == "change":
         fields["wanted"] = _chosen_time(form)
+        if "window_on" in form.names():
+            fields["turn_on"] = _wanted(form.text("window_on")) or {}
         if answers := _answers(form):
             order = await caller.call(GetOrder(order_id=order_id))
             fields["details"] = {**order.details.model_dump(), **answers}

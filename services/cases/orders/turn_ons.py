@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.orders import OrderPlaced, OrderPlanned, OrderProgressed
 from services.cases.contract.operations.orders import PlaceOrder
+from services.cases.contract.order_errors import NoWorkThatDay, OrderTooLate, WindowTaken
 from services.cases.contract.types.enums import OrderStatus
-from services.cases.contract.types.orders import OrderDetails
+from services.cases.contract.types.orders import OrderDetails, WantedTime
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.order_moves import CONFIRMED, UPCOMING
 from services.cases.domain.order_times import Interval
@@ -18,6 +21,7 @@ from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import Booked
 from services.cases.store import order_rules
 from services.chassis.clock import OSLO
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import at_local_time
 
 
@@ -51,6 +55,18 @@ class TurnOn:
         at = Interval(start, start + (window.ends_at - window.starts_at))
         book = on.open_book()
         on.book(book.find(at, on.row.crew) or book.find(at) or Booked(at, ""))
+
+    def change(self, wanted: WantedTime) -> None:
+        """Book the window that the firm chose. Raises the refusals of `refused_as_turn_on`.
+
+        Raises InvalidRequest if no turn-on follows the order.
+        """
+        on = self._order
+        if on is None or on.window is None:
+            raise InvalidRequest(errors=[FieldError(field="turn_on", code="only_with_shut_off")])
+        with refused_as_turn_on():
+            on.book(on.open_book().take_for_firm(wanted))
+            on.ensure_water_in_order()
 
     def apply(self, action: str) -> None:
         """Record the shut-off's action on it too.
@@ -97,6 +113,17 @@ class TurnOn:
             on.emit(OrderPlaced, changed=True, zone_email=on.zone_email)
         else:
             on.emit(OrderProgressed)
+
+
+@contextmanager
+def refused_as_turn_on() -> Iterator[None]:
+    """Report OrderTooLate, NoWorkThatDay and WindowTaken against the request's `turn_on` field."""
+    try:
+        yield
+    except (OrderTooLate, NoWorkThatDay, WindowTaken) as refusal:
+        codes = [error.code for error in refusal.errors] or ["choose_another_time"]
+        refusal.errors = [FieldError(field="turn_on", code=code) for code in codes]
+        raise
 
 
 def place_urgent_turn_on(

@@ -134,8 +134,7 @@ def whole_view(work: Work, incident: Incident) -> IncidentView:
 
 
 def _has_one_phone(work: Work, incident: Incident) -> bool:
-    rounds = escalation.rounds(work.session, [incident.utility], work.now)
-    return len({step.phone for step in rounds[incident.utility, incident.severity]}) == 1
+    return escalation.phone_counts(work.session, incident.utility, work.now)[incident.severity] == 1
 
 
 def _nearby(session: Session, incident: Incident, places: Sequence[Place]) -> list[Incident]:

@@ -105,6 +105,8 @@ class ChangeOrder(OrderAction):
     by_firm = True
     wanted: WantedTime
     details: OrderDetails | None = None
+    turn_on: WantedTime | None = None
+    """The new window of the turn-on that follows a shut-off; without it, that moves as far."""
 
 
 class CancelOrder(OrderAction):

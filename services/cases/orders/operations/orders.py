@@ -22,10 +22,7 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.order_errors import (
     AnswerMissing,
     KindNotOffered,
-    NoWorkThatDay,
-    OrderTooLate,
     PlansChanged,
-    WindowTaken,
 )
 from services.cases.contract.types.fees import WASTED_TRIP
 from services.cases.contract.types.orders import (
@@ -42,7 +39,7 @@ from services.cases.fees.rules import order_item
 from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
-from services.cases.orders.turn_ons import TurnOn
+from services.cases.orders.turn_ons import TurnOn, refused_as_turn_on
 from services.cases.store import order_rules, orders
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
@@ -91,12 +88,8 @@ def _place_turn_on(case: LockedCase, request: PlaceOrder, shut_off_id: str) -> N
     """Place the turn-on order that accompanies a shut-off; it has no affected residents."""
     details = request.details.model_copy(update={"affected": None})
     changes = {"kind": "turn_on", "wanted": request.turn_on, "urgent": False, "details": details}
-    try:
+    with refused_as_turn_on():
         _place(case, request.model_copy(update=changes), shut_off_id)
-    except (OrderTooLate, NoWorkThatDay, WindowTaken) as refusal:
-        codes = [error.code for error in refusal.errors] or ["choose_another_time"]
-        refusal.errors = [FieldError(field="turn_on", code=code) for code in codes]
-        raise
 
 
 def _place(case: LockedCase, request: PlaceOrder, shut_off_id: str = "") -> LockedOrder:
@@ -199,7 +192,10 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
     details = restore_withheld(request.details or order.row.details, order.row.details)
     _ensure_answered(book.rule, details)
     order.book(book.take_for_firm(request.wanted))
-    turn_on.move()
+    if request.turn_on:
+        turn_on.change(request.turn_on)
+    else:
+        turn_on.move()
     order.ensure_water_in_order()
     order.row.details, order.row.urgent = details, False
     order.apply("change")

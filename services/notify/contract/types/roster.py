@@ -92,3 +92,5 @@ class Rosters(Message):
     phones: list[str]
     """The fallback phones, called if no one on the roster acknowledges."""
     phones_version: str = ""
+    has_backup: bool = False
+    """Whether an emergency of any severity would now be escalated to a second phone."""

@@ -31,7 +31,7 @@ from services.notify.on_call import phone_schedule
 from services.notify.on_call.model import DutyOverride, DutyRotation
 from services.notify.on_call.roster_changes import notify_change, notify_rotation_change
 from services.notify.on_call.rules.roster import LINES, Roster, flaws
-from services.notify.on_call.store import phones, roster
+from services.notify.on_call.store import escalation, phones, roster
 from services.notify.on_call.views import People, duty_officers, swap_view, watch, with_former
 
 FURTHEST = timedelta(days=366)
@@ -81,6 +81,7 @@ def list_rosters(request: ListRosters, work: Work) -> Rosters:
         rotations_version=roster.rotations_version(session, utility),
         phones=phones.phones(session, utility),
         phones_version=phones.phones_version(session, utility),
+        has_backup=min(escalation.phone_counts(session, utility, now).values()) > 1,
     )
 
 

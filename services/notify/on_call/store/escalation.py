@@ -37,6 +37,12 @@ def rounds(
     return found
 
 
+def phone_counts(session: Session, utility: str, at: datetime) -> dict[int, int]:
+    """Return how many different phones an escalation at `at` reaches, by severity."""
+    found = rounds(session, [utility], at).items()
+    return {severity: len({step.phone for step in steps}) for (_, severity), steps in found}
+
+
 def plans(session: Session, utility: str) -> dict[int, Plan]:
     """Return the plan for each severity: the utility's own, or else the default."""
     chosen = select(EscalationPlan).where(EscalationPlan.utility == utility)

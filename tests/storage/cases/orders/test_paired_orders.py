@@ -192,3 +192,27 @@ def test_started_turn_on_is_not_moved_with_its_shut_off(driver, pair):
     driver.request(StartOrder(order_id=on), ZONE)
     driver.request(move(off, MONDAY.date(), 12), ZONE)
     assert state(driver, on) == ("started", THURSDAY, 12)
+
+
+@pytest.mark.parametrize(
+    ("day", "hour", "error"),
+    [
+        (FRIDAY, 12, None),
+        (LATER, 8, None),
+        (FRIDAY, 8, "before_shut_off"),
+        (FRIDAY, 16, "no_such_window"),
+        (date(2026, 9, 19), 8, "no_work_that_day"),
+    ],
+)
+def test_firm_chooses_the_turn_ons_new_time_among_those_on_offer(driver, pair, day, hour, error):
+    off, on = pair
+    times = {"wanted": (FRIDAY, 10), "turn_on": (day, hour)}
+    wanted = {name: WantedTime(day=d, from_=time(h)) for name, (d, h) in times.items()}
+    change = ChangeOrder(order_id=off, **wanted)
+    if error:
+        assert [(x.field, x.code) for x in driver.refused(change, FIRM).errors] == [
+            ("turn_on", error)
+        ]
+    else:
+        driver.request(change, FIRM)
+    assert state(driver, on) == (("sent", THURSDAY, 12) if error else ("sent", day, hour))

@@ -18,6 +18,7 @@ from services.notify.contract.operations.handling import DescribeIncident, Recor
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
 from services.notify.contract.operations.on_call import SetOnCall
+from services.notify.contract.operations.roster import ListRosters
 from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
 from services.notify.contract.operations.taking import (
     AcknowledgeByText,
@@ -196,6 +197,7 @@ def test_an_incident_says_if_nobody_else_will_be_called(two: Driver, phones, has
     two.request(SetOnCall(utility=UTILITY, on_call={"phones": phones}), SEED)
     two.request(report())
     assert page(two).has_one_phone == has_one
+    assert two.request(ListRosters(), DUTY).has_backup != has_one
 
 
 def test_passing_on_pages_the_next_officer_immediately(two: Driver) -> None:

@@ -46,7 +46,7 @@ ready:
     zones: Create at least one zone so that cases reach a caseworker.
     contacts: Enter the emergency number, and where firms get help with the portal and with registering.
     letterhead: Enter the postal address, phone and e-mail that every letter carries.
-    on_call: No one is on call. Set up the on-call roster so that someone is called in an emergency. Also add a backup or a fallback phone, which is called if that person does not answer.
+    on_call: Set up the on-call roster so that someone is called in an emergency. Also add a backup or a fallback phone, which is called if that person does not answer.
     opening: Open now, or choose a date. Without a date, firms can submit as soon as you approve them.
   next: "Next step: {step}"
   review:

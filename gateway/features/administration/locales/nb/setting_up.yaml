@@ -46,7 +46,7 @@ ready:
     zones: Lag minst én sone, så sakene kommer til noen.
     contacts: Oppgi vakttelefonen, og hvor foretak får hjelp med portalen og registreringen.
     letterhead: Oppgi postadressen, telefonen og e-posten som skal stå i alle brev.
-    on_call: Ingen har vakt nå. Sett opp vaktplanen, så noen blir ringt når det haster. Legg også inn en bakvakt eller en reservetelefon, som ringes hvis vakten ikke svarer.
+    on_call: Sett opp vaktplanen, så noen blir ringt når det haster. Legg også inn en bakvakt eller en reservetelefon, som ringes hvis vakten ikke svarer.
     opening: Åpne nå, eller velg en dato. Uten dato kan foretak sende inn så snart dere har godkjent dem.
   next: "Neste steg: {step}"
   review:

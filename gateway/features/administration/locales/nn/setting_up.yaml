@@ -46,7 +46,7 @@ ready:
     zones: Lag minst éi sone, så sakene kjem til nokon.
     contacts: Oppgi vakttelefonen, og kvar føretak får hjelp med portalen og registreringa.
     letterhead: Oppgi postadressa, telefonen og e-posten som skal stå i alle brev.
-    on_call: Ingen har vakt no. Set opp vaktplanen, så nokon blir ringt når det hastar. Legg også inn ei bakvakt eller ein reservetelefon, som blir ringd om vakta ikkje svarar.
+    on_call: Set opp vaktplanen, så nokon blir ringt når det hastar. Legg også inn ei bakvakt eller ein reservetelefon, som blir ringd om vakta ikkje svarar.
     opening: Opne no, eller vel ein dato. Utan dato kan føretak sende inn så snart de har godkjent dei.
   next: "Neste steg: {step}"
   review:

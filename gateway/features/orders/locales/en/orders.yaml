@@ -23,6 +23,7 @@ orders:
   affected: Who will be without water?
   affected_help: Enter the addresses, and mention any vulnerable customers, such as a nursing home or nursery.
   told_by: Who will notify them?
+  utility_notifies: The utility notifies the neighbours
   told_by_firm: The firm
   told_by_utility: The utility
   plans: Are you following the approved plan?

@@ -23,6 +23,7 @@ orders:
   affected: Hvem mister vannet?
   affected_help: Skriv adresser, og si fra hvis noen er sårbare, for eksempel sykehjem eller barnehage.
   told_by: Hvem varsler dem?
+  utility_notifies: Vannverket varsler naboene
   told_by_firm: Foretaket
   told_by_utility: Vannverket
   plans: Følger dere den godkjente planen?

@@ -23,6 +23,7 @@ orders:
   affected: Kven mistar vatnet?
   affected_help: Skriv adresser, og sei frå om nokon er sårbare, til dømes sjukeheim eller barnehage.
   told_by: Kven varslar dei?
+  utility_notifies: Vassverket varslar naboane
   told_by_firm: Føretaket
   told_by_utility: Vassverket
   plans: Følgjer de den godkjende planen?

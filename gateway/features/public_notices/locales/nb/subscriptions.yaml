@@ -29,4 +29,5 @@ subscription:
   ended: Du er meldt av
   ended_words: Vi har slettet påmeldingen og sender ikke flere varsler.
   reach: "Innbyggere som får varsel: {number}"
+  not_offered: Ingen innbyggere får SMS eller e-post, siden adressevarsel ikke er slått på. De berørte må varsles på annen måte.
   no_area: Ingen innbyggere får varsel før området er tegnet på kartet.

@@ -29,4 +29,5 @@ subscription:
   ended: Du er meld av
   ended_words: Vi har sletta påmeldinga og sender ikkje fleire varsel.
   reach: "Innbyggjarar som får varsel: {number}"
+  not_offered: Ingen innbyggjarar får SMS eller e-post, sidan adressevarsel ikkje er slått på. Dei det gjeld, må varslast på annan måte.
   no_area: Ingen innbyggjarar får varsel før området er teikna på kartet.

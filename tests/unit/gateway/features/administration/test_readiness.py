@@ -33,9 +33,13 @@ from services.identity.contract.types.users import StaffPage, StaffRow
 from services.notify.contract.operations.contacts import ListContacts
 from services.notify.contract.operations.deliveries import CheckChannels
 from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.on_call import GetOnCall
+from services.notify.contract.operations.roster import ListRosters
 from services.notify.contract.types.contacts import ContactPoints
 from services.notify.contract.types.deliveries import Channels, ChannelView
 from services.notify.contract.types.incidents import Incidents
+from services.notify.contract.types.on_call import OnCallNow, Watch
+from services.notify.contract.types.roster import Rosters
 from tests.unit.gateway.utility import show_utility
 
 pytestmark = pytest.mark.anyio
@@ -132,3 +136,15 @@ async def test_three_contact_points_and_one_approver_are_enough(as_staff, bus):
         await state_of(as_staff, each) for each in ("contacts", "approvers", "administrators")
     ]
     assert states == ["ready", "ready", "missing"]
+
+
+@pytest.mark.parametrize(
+    ("staffed", "has_backup", "state"),
+    [(True, True, "ready"), (True, False, "missing"), (False, True, "missing")],
+)
+async def test_the_roster_needs_somebody_else_to_call(as_staff, bus, staffed, has_backup, state):
+    watch = Watch(line="first", starts_at=clock.now(), ends_at=None, person=None)
+    bus.answer(GetOnCall, OnCallNow(now=[watch] * staffed, next=[]))
+    rosters = Rosters(items=[], flaws=[], swaps=[], people=[], phones=[], has_backup=has_backup)
+    bus.answer(ListRosters, rosters)
+    assert await state_of(as_staff, "on_call") == state

@@ -131,3 +131,12 @@ async def test_only_draft_notices_about_orders_are_listed(app, bus):
 @pytest.mark.parametrize(("lon", "destination"), [(5.32, "60.39%2C5.32"), (None, "Sted+B-1")])
 def test_directions_lead_to_a_whole_position_or_else_to_the_address(lon, destination):
     assert route_url(order(lat=60.39, lon=lon)).endswith(f"destination={destination}")
+
+
+@pytest.mark.parametrize("told_by", ["firm", "utility"])
+@pytest.mark.parametrize("status", ["sent", "accepted"])
+async def test_staff_see_when_they_are_to_notify_the_neighbours(staff_client, bus, told_by, status):
+    details = {"affected": {"who": "Storgata 2 og 4", "told_by": told_by}}
+    have(bus, order("off", clock.today(), status=status, details=details))
+    page = (await staff_client.get("/dagens-jobber", headers=ZONE)).text
+    assert ("Vannverket varsler naboene" in page) == (told_by == "utility")

@@ -12,7 +12,12 @@ from gateway.features.orders.turn_on import following_turn_on, preceding_shut_of
 from gateway.platform.rpc import RemoteRefusal
 from gateway.ui.agenda import in_pairs
 from services.cases.contract.operations.order_rules import GetOrderRules
-from services.cases.contract.operations.orders import GetOrder, ListOrderDays, PlaceOrder
+from services.cases.contract.operations.orders import (
+    ChangeOrder,
+    GetOrder,
+    ListOrderDays,
+    PlaceOrder,
+)
 from services.cases.contract.types.orders import FreeWindow, OrderDay, OrderDays, OrderRules
 from services.chassis.clock import OSLO
 from services.chassis.messages import FieldError
@@ -107,3 +112,18 @@ def test_orders_are_paired_by_their_outage():
 def test_a_turn_on_without_a_time_is_confirmed_separately():
     off, on = order(status="sent"), turn_on("B-2", "B-1", status="sent", window=None)
     assert in_pairs([off, on]) == [(off, None), (on, None)]
+
+
+async def test_moving_a_shut_off_asks_when_the_water_is_to_be_turned_on(as_firm, bus):
+    may = {"actions": [{"name": "change", "enabled": True}]}
+    shut_off = order("B-2", TUESDAY, outage_ids=["B-2"], **may)
+    show_case(bus, orders=[shut_off, turn_on("B-3", "B-2", day=TUESDAY, **may)])
+    bus.answer(GetOrder, shut_off)
+    bus.answer(ChangeOrder, shut_off)
+    page = (await as_firm.get("/bestillinger/B-2")).text
+    assert re.findall(r'<option value="([^"]+)T', page) == [str(TUESDAY), str(WEDNESDAY)]
+    form = {"day": str(WEDNESDAY), "window": "08:00", "window_on": ""}
+    refused = await as_firm.post("/bestillinger/B-2/change", data=form)
+    assert ('href="#f-window_on"' in refused.text, bus.of(ChangeOrder)) == (True, [])
+    await as_firm.post("/bestillinger/B-2/change", data=form | {"window_on": f"{WEDNESDAY}T08:00"})
+    assert [each.request.turn_on.day for each in bus.of(ChangeOrder)] == [WEDNESDAY]

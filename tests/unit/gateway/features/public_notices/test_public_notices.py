@@ -11,8 +11,13 @@ from httpx import AsyncClient
 from services.chassis import clock
 from services.notify.contract.events.public_notices import PublicNoticePublished
 from services.notify.contract.operations.public_notices import GetPublicNotice, ListPublicNotices
-from services.notify.contract.types.public_notices import Corner, PublicNotices, PublicNoticeView
+from services.notify.contract.types.public_notices import (
+    Corner,
+    PublicNotices,
+    PublicNoticeView,
+)
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.utility import show_utility
 
 pytestmark = pytest.mark.anyio
 AT = datetime(2026, 3, 2, 8, 0, tzinfo=UTC)
@@ -107,3 +112,14 @@ async def test_an_unreadable_area_is_explained(as_staff):
     form = {"kind": "boil_water", "area": "Storgata", "shapes": "ved skolen"}
     page = await as_staff.post("/driftsmeldinger/ny", data=form)
     assert "En linje har minst to punkter, et område minst tre." in page.text
+
+
+@pytest.mark.parametrize("modules_off", [[], ["address_alerts"]])
+async def test_a_draft_says_if_no_resident_gets_a_message(as_staff, bus, modules_off):
+    show_utility(bus, modules_off=modules_off)
+    flags = dict.fromkeys(("two_persons", "needs_another", "may_be_followed"), False)
+    desk = NoticeDesk(revision=1, written_by="Liv", released_by=None, follow_ups=[], **flags)
+    draft = notice("1", "Kok vannet").model_copy(update={"published_at": None, "desk": desk})
+    bus.answer(GetPublicNotice, PublicNotices(items=[draft]))
+    page = (await as_staff.get("/driftsmeldinger/1")).text
+    assert ("Ingen innbyggere får SMS" in page) == bool(modules_off)

@@ -39,7 +39,7 @@ def test_a_letter_is_listed_until_staff_say_when_it_was_sent(life):
     case = others.decide(others.register("SAN"))
     letters = others.unposted()
     assert [x.letter for x in letters] == ["receipt", "decision"]
-    assert "Brev som skal sendes 2" in town.shown("/?vis=alle")
+    assert "Brev som skal sendes 2" in town.shown("/i-dag")
     assert "2 brev er ikke sendt" in town.shown(f"/saker/{case.case_id}")
     others.wait(3)
     ids = [x.document_id for x in letters]

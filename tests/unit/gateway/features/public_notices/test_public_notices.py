@@ -13,6 +13,7 @@ from services.notify.contract.events.public_notices import PublicNoticePublished
 from services.notify.contract.operations.public_notices import GetPublicNotice, ListPublicNotices
 from services.notify.contract.types.public_notices import (
     Corner,
+    NoticeDesk,
     PublicNotices,
     PublicNoticeView,
 )

@@ -220,7 +220,7 @@ def test_an_appeal_that_never_reached_its_decision_is_listed_and_linked(
     )
 
     assert own_case.number in life.town.shown("/klager-uten-vedtak")
-    assert "Klager som ikke er knyttet til vedtaket 1" in life.town.shown("/?vis=alle")
+    assert "Klager som ikke er knyttet til vedtaket 1" in life.town.shown("/i-dag")
     others.call(LinkAppeal(case_id=own_case.case_id, settled_elsewhere=is_settled), "approver")
     assert others.reload(life.case).status == status
     assert life.call("staff", ListUnlinkedAppeals()).items == []

@@ -190,7 +190,7 @@ def test_a_turn_on_that_is_phoned_in_ends_the_shut_off(life, open_ended, from_it
     open_ended.do(orders.CompleteOrder, "turn_on")
 
     assert (open_ended.notice.kind, left_off(life)) == ("water_back", [])
-    assert open_ended.order("turn_on").number in life.town.shown(f"/saker/{off.case.case_id}", "a")
+    assert f'href="{page}"' in life.town.get("a", f"/saker/{off.case.case_id}").text
     assert "send inn meldingen" not in str(life.town.mail_to("post@a.example"))
 
 

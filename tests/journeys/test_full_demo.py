@@ -45,7 +45,7 @@ WORK_BY_ROLE = {
     "auditor": "Ingenting venter på deg",
     "administrator": "Saker uten saksbehandler",
     "archivist": "Journalført i dag",
-    "zone_operator": r'href="/bestillinger/[0-9a-f]{32}',
+    "zone_operator": "Bestillinger som venter på svar",
     "duty_officer": "Sildrebakken 18",
     "firm_registrar": "Foretak som venter på svar",
     "editor": "Nyheter som ikke er publisert",

@@ -160,7 +160,7 @@ def test_duties_from_orders_are_tasks(life):
 def test_unanswered_access_request_is_counted_and_reminded_of_once(life):
     asked = {"requester": "Avisa", "subject": "Hele saken", "received_on": clock.today()}
     life.call("staff", RegisterAccessRequest(**asked))
-    assert "Innsynskrav 1" in life.town.shown("/")
+    assert "Innsynskrav 1" in life.town.shown("/i-dag")
     for wait, count in ((2, 0), (1, 1), (9, 1)):
         life.others.wait(wait, "remind_of_access_requests")
         mail = life.town.mail_to("approver@liv.example")

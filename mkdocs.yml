@@ -43,7 +43,9 @@ nav:
       - Reliability: reliability.md
       - Performance: performance.md
   - Install and run:
-      - Deployment: deployment.md
+      - Installation: deployment.md
+      - Backup and restore: backup.md
+      - Operating a site: operating.md
       - Fitting the portal to a utility: small-utilities.md
       - Take all data out: leaving.md
       - Kubernetes: kubernetes.md

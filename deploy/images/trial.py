@@ -3,7 +3,7 @@
 As in `compose.yaml`, each container has a read-only root, no capabilities, and only the keys and
 folders in its own settings. PostgreSQL, RabbitMQ and ClamAV run on the host.
 
-Afterwards, the full Compose site is tested with the commands in docs/deployment.md.
+Afterwards, the full Compose site is tested with the commands in the manual.
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@ set -eu
 earlier=$(dirname "$PGDATA")/PG_VERSION
 if [ -e "$earlier" ] && [ ! -d "$PGDATA" ]; then
   echo "The volume 'databases' is from PostgreSQL $(cat "$earlier"). Nothing was changed." >&2
-  echo "Move it with 'site restore'; see 'Server versions' in docs/deployment.md." >&2
+  echo "Move it with 'site restore'; see 'Server versions' in docs/operating.md." >&2
   exit 1
 fi
 exec "$@"

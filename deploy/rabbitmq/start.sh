@@ -18,7 +18,7 @@ stored=$(cat "$data"/*-feature_flags 2> /dev/null | grep -o 'rabbitmq_[0-9][0-9.
 newest=$(printf '%s\n' "$running" "$stored" | sort -V | tail -n 1)
 if [ -n "$running" ] && [ "$newest" != "$running" ]; then
   echo "The volume 'messages' is from RabbitMQ $newest, which $running cannot open. Nothing was changed." >&2
-  echo "Set RABBITMQ_TAG to the latest $newest release; see 'Server versions' in docs/deployment.md." >&2
+  echo "Set RABBITMQ_TAG to the latest $newest release; see 'Server versions' in docs/operating.md." >&2
   exit 1
 fi
 exec "$@"

@@ -57,7 +57,7 @@ def up(site: SiteFolder, *, force: bool = False) -> None:
         site.remember(set_up=None)
     elif notes := upgrade_notes(facts.get("release", LAST_UNRECORDED)):
         echo(f"{notes}\n\nThe portal was stopped for the migrations. The other steps are yours.")
-        echo("To go back, see `Upgrade and roll back` in docs/deployment.md.")
+        echo("To go back, see `Upgrade and roll back` in docs/operating.md.")
 
 
 def update(site: SiteFolder) -> None:

@@ -57,7 +57,7 @@ docs/behaviour/rules.md:
 docs/configuration.md:
   has been delayed for a minute: gateway.emergency.heartbeat:LATE
   or e-mail address in a day: services.identity.store.sends:DAY
-docs/deployment.md:
+docs/operating.md:
   deleted 30 days after they are found: services.documents.inspector.check_store:UNCLAIMED_RETENTION
 docs/limits.md:
   reply by mail, within 30 days: services.notify.delivery.inbound.replies:ANSWERED_WITHIN

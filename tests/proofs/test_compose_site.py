@@ -1,4 +1,4 @@
-"""The `site` commands of docs/deployment.md work as written.
+"""The `site` commands of the manual work as written.
 
 They run on Docker Engine without network access, so there is no registry, and the proxy gets no
 certificate.

@@ -1,4 +1,4 @@
-"""The commands of docs/deployment.md, run as a reader types them."""
+"""The commands for installing, backing up and operating, run as a reader types them."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from contextlib import contextmanager, suppress
 
 from deploy.local.paths import ROOT
 from deploy.local.running import STOP_TIMEOUT
-from tests.support.documentation import examples
+from tests.support.documentation import SITE_PAGES, examples, text_of
 
-PAGE = "deployment.md"
 INLINE = re.compile(r"`((?:make|git|docker|entreprenorportalen|BACKUPS=\S{1,40}) [^`]+)`")
 
 
 def commands() -> list[str]:
-    """Return each command once: the lines of the page's shell blocks, then the inline ones."""
-    lines = "".join(examples(PAGE, "sh")).replace("\\\n", " ").splitlines()
-    inline = INLINE.findall((ROOT / "docs" / PAGE).read_text(encoding="utf-8"))
+    """Return each command once: the lines of the pages' shell blocks, then the inline ones."""
+    blocks = (block for page in SITE_PAGES for block in examples(page, "sh"))
+    lines = "".join(blocks).replace("\\\n", " ").splitlines()
+    inline = INLINE.findall(text_of(*SITE_PAGES))
     return list(dict.fromkeys(" ".join(command.split()) for command in [*lines, *inline]))
 
 
@@ -75,7 +75,7 @@ class Typed:
 
     def _find(self, beginning: str) -> str:
         found = [each for each in commands() if each.startswith(beginning)]
-        assert found, f"docs/deployment.md does not say `{beginning}`"
+        assert found, f"the manual does not say `{beginning}`"
         command = beginning if beginning in found else found[0]
         self.tried.add(command)
         for example, own in self.own.items():

@@ -4,11 +4,17 @@ from __future__ import annotations
 
 from deploy.local.paths import ROOT
 
+SITE_PAGES = ("deployment.md", "backup.md", "operating.md")
+"""The pages with an operator's commands."""
+
+
+def text_of(*pages: str) -> str:
+    return "\n".join((ROOT / "docs" / page).read_text(encoding="utf-8") for page in pages)
+
 
 def examples(page: str, language: str) -> list[str]:
     """Return the page's fenced code blocks in that language."""
-    text = (ROOT / "docs" / page).read_text(encoding="utf-8")
-    return [block.partition("```")[0] for block in text.split(f"```{language}\n")[1:]]
+    return [block.partition("```")[0] for block in text_of(page).split(f"```{language}\n")[1:]]
 
 
 def example(page: str, language: str) -> str:

@@ -144,7 +144,7 @@ def test_every_attempt_succeeds_without_confinement(folder):
     ids=["Landlock", "seccomp", "both"],
 )
 def test_what_remains_on_a_kernel_that_lacks_a_feature(missing, remains, folder):
-    """The expected values are the table in `docs/deployment.md`."""
+    """The expected values are the table in `docs/operating.md`."""
     lacking = f"sys.modules[confine.__module__].missing_features = lambda: {missing}"
     assert succeeded_after(folder, f"{lacking}\nconfine(5, 2**30)") == remains
 

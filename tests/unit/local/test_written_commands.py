@@ -1,4 +1,4 @@
-"""The containers and `make` targets that docs/deployment.md names exist."""
+"""The containers and `make` targets that the operator's pages name exist."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ import pytest
 import yaml
 
 from deploy.local.paths import ROOT
+from tests.support.documentation import SITE_PAGES, text_of
 
-PAGE = (ROOT / "docs" / "deployment.md").read_text().replace("\\\n", " ")
+PAGE = text_of(*SITE_PAGES).replace("\\\n", " ")
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
 COMMANDS = re.findall(r"^\./entreprenorportalen site compose (.+)$", PAGE, re.M)
 assert COMMANDS, "without commands, pytest would skip the test"

@@ -27,8 +27,8 @@ _ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+|\d[.,]\d+E\d+", re.IGNORECASE)
 """A long number that a spreadsheet has turned into scientific notation."""
 _WHOLE = re.compile(r"(\d{1,40})(?:[.,]00?)?")
 _POST_BOX = ("postboks", "pb", "boks")
-_TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+ ]|og) ?\d{5}|\d{7} ?- ?\d{7}")
-"""One number may be written in groups, but of fewer digits."""
+_TWO_NUMBERS = re.compile(r"\d{5} ?(?:[/,;&+]|og) ?\d{5}|\d{7} ?- ?\d{7}|\d{6} \d{5}|^\d{5} \d{5}$")
+"""One number may be written in short groups, as in `70705 75000 12345`."""
 _CADASTRAL_CODES = {
     "invalid": "number_invalid",
     "no_plot": "meter_plot_invalid",

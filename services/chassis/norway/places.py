@@ -191,6 +191,11 @@ def looks_like_address(typed: str) -> bool:
     return bool(named.street) and _likeness(named.street[-1]) + bool(named.houses) > 1
 
 
+def has_typical_street(typed: str) -> bool:
+    """Return whether a street is known by its name's ending, unlike `Bø 2` or `Plan 2`."""
+    return any(_likeness(word) > 1 for word in parse_street(typed).street[-1:])
+
+
 def may_have_label(text: str) -> bool:
     """Return False for most texts without a label such as `gnr.`; it is faster than `parse`."""
     text = text.lower()
@@ -262,8 +267,9 @@ def _houses(number: int, letter: str, more: list[tuple[str, ...]]) -> frozenset[
     houses = {f"{number}{letter}"}
     for joint, digits, last_letter in more:
         last = int(digits or number)
+        is_pair = joint == "/" or (joint == "," and len(more) == 1)  # `12, 22` may be a flat
         longest = _LONGEST_ROW if (last - number) % 2 else _LONGEST_SIDE
-        if not 0 <= last - number <= (_LONGEST_PAIR if joint == "/" else longest):
+        if not 0 <= last - number <= (_LONGEST_PAIR if is_pair else longest):
             return frozenset()
         if joint in _TO and last > number:
             houses.update(map(str, range(number, last, 2 - (last - number) % 2)[1:]))

@@ -6,10 +6,13 @@ from collections.abc import Collection, Sequence
 from datetime import date
 
 from services.chassis.messages.tables import ColumnSpec
+from services.chassis.norway.places import has_typical_street
 from services.chassis.tables.contents import fits, has_value, is_active
 from services.chassis.tables.headers import end_of_period, folded, is_earlier, name_of, resembles
 
 _NEW = ("ny", "new")
+_VAGUE = ("malested", "leveringsadresse")
+"""Headers that may name the site, but also a room or where mail is delivered."""
 _CODES = {"0", "n"}
 """These mean "no" beside a "yes". Alone or among other codes, they may mean "normal"."""
 
@@ -30,13 +33,18 @@ class Candidates:
         """Return the column to read unless the user chooses, or 0.
 
         A column that does not fit is left out if it could refuse rows that are whole without it,
-        but not if its words tell active rows from inactive ones.
+        but not if its words tell active rows from inactive ones. Where the plot is known, an empty
+        address of the site is safer than another, which may be the owner's home.
         """
         latest = self._latest(free)
         filled = [number for number in latest if self._cells(field, number)]
-        is_needed = field in self.spec.required or self.spec.contents.get(field) == "address"
+        is_address = self.spec.contents.get(field) == "address"
+        is_needed = field in self.spec.required or is_address
         fitting = [number for number in filled if self._fits(field, number)]
         empty = [number for number in latest if number not in filled]
+        if is_address and any("gnr" in self._row(at) for at in range(len(self.rows))):
+            fitting = [n for n in latest if n in fitting or n in empty]
+        fitting.sort(key=lambda number: self._is_vague(field, number))
         needed = [n for n in filled if is_needed or self._has_both_statuses(field, n)]
         return next(iter([*fitting, *needed, *empty]), 0)
 
@@ -99,6 +107,10 @@ class Candidates:
         """Return a column's values by their position in the sample."""
         cells = enumerate(row.get(number, "") for row in self.rows)
         return {at: cell for at, cell in cells if has_value(cell, self.spec.contents.get(field))}
+
+    def _is_vague(self, field: str, number: int) -> bool:
+        cells = self._cells(field, number).values()
+        return self.names[number] in _VAGUE and not any(map(has_typical_street, cells))
 
     def _has_digits(self, number: int) -> bool:
         cells = "".join(row.get(number, "") for row in self.rows)

@@ -73,6 +73,10 @@ def test_a_variant_gives_the_same_meter(name):
     [
         ("1,23457E+11;Vei 1", "meter_number_rounded"),
         ("710010 / 710011;Vei 1", "meter_numbers_several"),
+        ("710010 710011;Vei 1", "meter_numbers_several"),
+        ("71001 71002;Vei 1", "meter_numbers_several"),
+        ("1;Vei 12, 21", "meter_house_missing"),
+        ("1;Vei 12, 22", "meter_house_missing"),
         ("1;Vei 1;2026-03-12", "meter_plot_invalid"),
         ("7E+11;Vei 1", "meter_number_rounded"),
         ("1;Nordgård", "meter_house_missing"),
@@ -192,6 +196,11 @@ COLUMNS = [  # headers and cells after the number; what is read; the candidates 
     ("Gate;Husnr", "Gate 3;14", {"address": "Gate 3", "house": "14"}, {}),
     ("Gnr;Bnr", "00000164;0000023", {"gnr": "00000164", "bnr": "0000023"}, {}),
     ("Anleggsadresse;Adresse", ";Lia 1", {"address": "Lia 1"}, {"address": [3]}),
+    ("Anleggsadresse;Adresse;Gbnr", ";Lia 1;1/2", {"gnr": "1/2"}, {"address": [3]}),
+    ("Målested;Adresse;Gbnr", ";Lia 1;1/2", {"address": "Lia 1", "gnr": "1/2"}, {"address": [3]}),
+    ("Målested;Adresse", "Plan 2;Lia 1", {"address": "Lia 1"}, {"address": [3, 2]}),
+    ("Målested;Adresse", "Elvegata 2;Lia 1", {"address": "Elvegata 2"}, {"address": [2, 3]}),
+    ("Anleggsadresse;Adresse", "Bø 2;Elvegata 1", {"address": "Bø 2"}, {"address": [2, 3]}),
     ("Stand;Ny måler;Ny stand", "1;Nei;1500", {"reading": "1500"}, {"reading": [4, 2]}),
 ]
 
@@ -248,6 +257,11 @@ def test_the_rows_of_a_meter_are_sent_together():
         (True, 1000),
         (False, 500),
     ]
+
+
+@pytest.mark.parametrize("number", ["70705 75000 12345", "70705 75000 72000001", "7200 0001"])
+def test_one_number_may_be_written_in_groups(number):
+    assert read(f"{HEADER}{number};Vei 1".encode()).key == number.replace(" ", "")
 
 
 def test_a_number_keeps_the_zeros_that_its_cell_shows():

@@ -7,22 +7,19 @@ import argparse
 import os
 import subprocess
 import sys
-import tomllib
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from importlib import metadata
 from pathlib import Path
 
 from deploy.local import conda, debian, venv
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
-from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
+from deploy.local.paths import IN_CHECKOUT, NAME, PYTHON, DataFolder, version
 from deploy.local.running import running_folder, stop_running
-from deploy.local.setup import Needs, prepare, reexec_in_venv
+from deploy.local.setup import Needs, prepare
 from deploy.local.tiers import names_system_tests
 
-NAME = "entreprenorportalen"
 DEFAULT_PORT = 8000
 SANDBOX_PORT_OFFSET = 25
 ENVIRONMENT = f"""environment:
@@ -30,7 +27,7 @@ ENVIRONMENT = f"""environment:
   SANDBOX_PORT  port of the demo's phones and mailboxes (default PORT+{SANDBOX_PORT_OFFSET})
   DATA          data folder (default var)
   BACKUPS       folder of backups, for backup and restore
-  RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba
+  RABBITMQ      4.2 runs that version from conda-forge instead of Debian's; needs micromamba
   TELEPHONY     sms or none, to try a site without calls or without any telephone provider
   OTEL_*        tracing, which OTEL_EXPORTER_OTLP_ENDPOINT turns on"""
 TEST_COMMANDS = {
@@ -53,13 +50,6 @@ TOOL_COMMANDS = {
     "images": "build the container images and test them",
 }
 """Development commands, available only in a checkout."""
-
-
-def version() -> str:
-    """Return the version of this checkout or installed package."""
-    if IN_CHECKOUT:
-        return str(tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"])
-    return metadata.version(NAME)
 
 
 def arguments() -> argparse.ArgumentParser:
@@ -191,15 +181,12 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
 
 def run_site(arguments: list[str]) -> int:
     """Run `site` from a checkout, since the images are built from one. Installs no server."""
-    if not IN_CHECKOUT:
-        if not Path("deploy/compose.yaml").exists():
-            raise CannotStart("Run `site` in a checkout of the portal; it builds the images there.")
-        return subprocess.run([sys.executable, NAME, "site", *arguments], check=False).returncode
-    venv.ensure(for_tests=False)
-    reexec_in_venv("deploy.local")
-    from deploy.site import commands
-
-    return commands.main(arguments)
+    if IN_CHECKOUT:
+        venv.ensure(for_tests=False)
+        os.execv(PYTHON, [str(PYTHON), "-m", "deploy.site", *arguments])  # noqa: S606 - no shell
+    if not Path("deploy/compose.yaml").exists():
+        raise CannotStart("Run `site` in a checkout of the portal; it builds the images there.")
+    return subprocess.run([sys.executable, NAME, "site", *arguments], check=False).returncode
 
 
 def main() -> int:

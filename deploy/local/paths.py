@@ -2,19 +2,29 @@
 
 import os
 import sys
+import tomllib
 from dataclasses import dataclass
+from importlib import metadata
 from pathlib import Path
 
+NAME = "entreprenorportalen"
 ROOT = Path(__file__).resolve().parents[2]
 """The checkout, or `site-packages` when installed from a wheel."""
 IN_CHECKOUT = (ROOT / "requirements.lock").exists()
-COMMAND = "make" if IN_CHECKOUT else "entreprenorportalen"
+COMMAND = "make" if IN_CHECKOUT else NAME
 """What the user types before `up` and `down`, for messages."""
 VENV = ROOT / ".venv"
 PYTHON = VENV / "bin" / "python" if IN_CHECKOUT else Path(sys.executable)
 
 TRAVERSABLE_MODE = 0o711
 PRIVATE_MODE = 0o700
+
+
+def version() -> str:
+    """Return the version of this checkout or installed package."""
+    if IN_CHECKOUT:
+        return str(tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"])
+    return metadata.version(NAME)
 
 
 @dataclass(frozen=True)

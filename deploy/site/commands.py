@@ -11,10 +11,9 @@ import time
 from pathlib import Path
 
 from deploy.images.trial import USER
-from deploy.local.__main__ import version
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
-from deploy.local.paths import PRIVATE_MODE
+from deploy.local.paths import PRIVATE_MODE, version
 from deploy.site import backups, starting
 from deploy.site.compose import RUN, compose, run_tool
 from deploy.site.folder import DEFAULT_BACKUPS, DEFAULT_CRON_FILE, SiteFolder

@@ -12,10 +12,9 @@ import time
 
 from deploy.images.build import image
 from deploy.images.site_size import RELAYS, left_out
-from deploy.local.__main__ import version
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
-from deploy.local.paths import ROOT
+from deploy.local.paths import ROOT, version
 from deploy.local.processes import SERVICES
 from deploy.site import servers
 from deploy.site.compose import compose, docker_output

@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 import re
 
-from tests.architecture.checks.sources import ROOT, SERVICES
+from tests.architecture.checks.sources import ROOT, SERVICES, python
 
 
 def packages(folder):
@@ -37,3 +37,13 @@ def test_the_core_of_a_case_names_no_plugin():
 
     assert len(core) > 50
     assert [(x.name, *found) for x in core if (found := named.findall(x.read_text()))] == []
+
+
+def test_nothing_else_in_deploy_imports_the_site_command():
+    importers = [
+        source.path
+        for source in python("deploy")
+        if re.search(r"(?:from|import) deploy\.site\b|from deploy import site", source.text)
+    ]
+    assert importers
+    assert [path for path in importers if not path.startswith("deploy/site/")] == []

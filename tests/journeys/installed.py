@@ -12,8 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from deploy.local.__main__ import version
-from deploy.local.paths import ROOT, TRAVERSABLE_MODE, DataFolder
+from deploy.local.paths import ROOT, TRAVERSABLE_MODE, DataFolder, version
 from deploy.local.ports import assign
 from tests.support.waiting import until
 

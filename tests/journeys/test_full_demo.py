@@ -17,10 +17,9 @@ from sqlalchemy import create_engine, select
 from sqlalchemy.orm import Session
 from sqlalchemy.pool import NullPool
 
-from deploy.local.__main__ import version
 from deploy.local.demo.world import UTILITY, read_world
 from deploy.local.description import Description
-from deploy.local.paths import DataFolder
+from deploy.local.paths import DataFolder, version
 from gateway.emergency.on_call import read_rosters
 from services.cases.contract.types.enums import Status
 from services.chassis.clock import OSLO

@@ -45,6 +45,22 @@ def contains(ring: Sequence[Point], point: Point, *, on_edge: bool = True) -> bo
     return inside
 
 
+def intersect(one: tuple[Point, Point], other: tuple[Point, Point]) -> bool:
+    """Return whether two segments have a point in common."""
+    if _turn(one, other[0]) * _turn(one, other[1]) > 0:
+        return False
+    spans = zip(zip(*one, strict=True), zip(*other, strict=True), strict=True)
+    is_near = all(min(a) <= max(b) and min(b) <= max(a) for a, b in spans)
+    return is_near and _turn(other, one[0]) * _turn(other, one[1]) <= 0
+
+
+def overlap(one: Sequence[Point], other: Sequence[Point]) -> bool:
+    """Return whether two polygons have a point in common."""
+    if contains(one, other[0]) or contains(other, one[0]):
+        return True
+    return any(intersect(own, its) for own in _edges(one) for its in _edges(other))
+
+
 def signed_area(ring: Sequence[Point]) -> float:
     """Positive for an anticlockwise ring."""
     return sum((ax - bx) * (ay + by) for (ax, ay), (bx, by) in _edges(ring)) / 2
@@ -57,3 +73,8 @@ def area_of(ring: Sequence[Point]) -> float:
 
 def _edges(ring: Sequence[Point]) -> Iterable[tuple[Point, Point]]:
     return pairwise([*ring, ring[0]])
+
+
+def _turn(segment: tuple[Point, Point], point: Point) -> float:
+    (ax, ay), (bx, by) = segment
+    return (bx - ax) * (point[1] - ay) - (by - ay) * (point[0] - ax)

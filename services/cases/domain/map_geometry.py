@@ -12,7 +12,7 @@ from math import ceil, sqrt
 
 from services.cases.contract.types.map import Position
 from services.cases.contract.types.map_layers import Bounds
-from services.chassis.geometry import contains, in_degrees, offset
+from services.chassis.geometry import contains, in_degrees, intersect, offset
 
 Path = Sequence[Position]
 Segment = tuple[Position, Position]
@@ -51,20 +51,7 @@ def touches(path: Path, rings: Sequence[Path], *, is_area: bool = False) -> bool
         return True
     extent, own = bounds_of(path), segments_of(path)
     edges = (edge for ring in rings for edge in pairwise(ring) if overlap(bounds_of(edge), extent))
-    return any(_intersect(edge, segment) for edge in edges for segment in own)
-
-
-def _intersect(one: Segment, other: Segment) -> bool:
-    return (
-        _turn(one, other[0]) * _turn(one, other[1]) <= 0
-        and _turn(other, one[0]) * _turn(other, one[1]) <= 0
-        and overlap(bounds_of(one), bounds_of(other))
-    )
-
-
-def _turn(segment: Segment, point: Position) -> float:
-    (ax, ay), (bx, by) = segment
-    return (bx - ax) * (point[1] - ay) - (by - ay) * (point[0] - ax)
+    return any(intersect(edge, segment) for edge in edges for segment in own)
 
 
 class Surroundings:

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 
 from pydantic import ValidationError
 
-from services.chassis.geometry import contains, in_degrees
+from services.chassis import geometry
 from services.notify.contract.types.public_notices import Corner
 
 Ring = Sequence[Mapping[str, float]]
@@ -21,7 +21,7 @@ def around(lat: float | None, lon: float | None, metres: int) -> list[Ring]:
     """Return a polygon that encloses the circle, or none if there is no valid position."""
     if lat is None or lon is None:
         return []
-    east, north = in_degrees(metres / math.cos(math.pi / CORNERS), lat)
+    east, north = geometry.in_degrees(metres / math.cos(math.pi / CORNERS), lat)
     angles = [math.tau * step / CORNERS for step in range(CORNERS)]
     points = [(lat + north * math.cos(each), lon + east * math.sin(each)) for each in angles]
     try:
@@ -32,7 +32,7 @@ def around(lat: float | None, lon: float | None, metres: int) -> list[Ring]:
 
 def covers(rings: Sequence[Ring], lat: float, lon: float) -> bool:
     """Return whether any of the polygons contains the point."""
-    return any(contains([(at["lon"], at["lat"]) for at in ring], (lon, lat)) for ring in rings)
+    return any(geometry.contains(_points(ring), (lon, lat)) for ring in rings)
 
 
 def encloses(outer: Sequence[Ring], inner: Sequence[Ring]) -> bool:
@@ -42,13 +42,12 @@ def encloses(outer: Sequence[Ring], inner: Sequence[Ring]) -> bool:
 
 
 def overlap(one: Sequence[Ring], other: Sequence[Ring]) -> bool:
-    """Return whether either area contains a corner of the other."""
-    return any(
-        covers(outer, at["lat"], at["lon"])
-        for outer, inner in ((one, other), (other, one))
-        for ring in inner
-        for at in ring
-    )
+    """Return whether two areas have a point in common."""
+    return any(geometry.overlap(_points(own), _points(its)) for own in one for its in other)
+
+
+def _points(ring: Ring) -> list[geometry.Point]:
+    return [(at["lon"], at["lat"]) for at in ring]
 
 
 def street_of(place: str) -> str:

@@ -33,7 +33,7 @@ class Waiver(Message):
     reason: str
 
 
-class Correction(Message):
+class FeeCorrection(Message):
     """The right amount excluding VAT, and why, in 3 to 300 characters."""
 
     amount_ore: int
@@ -88,6 +88,6 @@ async def waive_invoice_line(
 async def correct_invoice_line(
     caller: Annotated[Caller, access_to(CorrectInvoiceLine)],
     line_id: str,
-    body: Annotated[Correction, STRICT_JSON],
+    body: Annotated[FeeCorrection, STRICT_JSON],
 ) -> InvoiceLine:
     return await caller.call(validate(CorrectInvoiceLine, {"line_id": line_id, **dict(body)}))

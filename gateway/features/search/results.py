@@ -37,7 +37,7 @@ _PAGES = {
 }
 """The kinds of hit, each with the page that closes when its module is off."""
 KINDS = (*_PAGES, "archive")
-"""`archive` stands for the cases with a number in the archive."""
+"""An `archive` hit is a case that is found by its number in the archive."""
 
 
 @dataclass

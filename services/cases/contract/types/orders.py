@@ -189,6 +189,12 @@ class OrderView(Message):
         return is_open and (self.window is None or self.window.day >= today)
 
     @property
+    def awaits_notice_by_utility(self) -> bool:
+        """Whether customers will lose water, and it is the utility that must notify them."""
+        is_utilitys = self.details.affected is not None and not self.details.is_told_by_firm
+        return is_utilitys and self.status in ("sent", "accepted", "planned")
+
+    @property
     def is_for_work(self) -> bool:
         """Whether the order is a prerequisite for the firm's work, and so is not needed once it is
         complete.

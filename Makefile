@@ -65,7 +65,7 @@ bench:  ## run the benchmarks
 proofs:  ## run the reliability checks; also installs Ceph, Postfix, Dovecot, Prometheus and Caddy
 	@$(LOCAL) proofs $(ARGS)
 
-manual-pictures:  ## retake the user manual's screenshots from a temporary demo
+manual-pictures:  ## retake the screenshots of the README and both manuals from a temporary demo
 	@$(LOCAL) manual-pictures
 
 images:  ## build the images, run them, and do the main job with the containers; as root

@@ -38,7 +38,7 @@ TEST_COMMANDS = {
     "proofs": "run the reliability checks",
     "fuzz": "send generated requests to the API",
     "faults": "run mutation tests",
-    "manual-pictures": "retake the screenshots of the user manual",
+    "manual-pictures": "retake the screenshots of the README and both manuals",
 }
 """Test commands, available only in a checkout. Further arguments are passed to the test runner."""
 TOOL_COMMANDS = {

@@ -102,13 +102,13 @@ class Testbed:
             cwd=release,
             env={
                 **os.environ,
+                # An environment variable, because earlier releases reject `--small-demo`.
+                "DEMO": "small",
                 **self._settings,
                 "DATA": str(self._folder.root),
                 "PORT": str(ports["port"]),
                 "SANDBOX_PORT": str(ports["sandbox"]),
                 "ONLY": self._only,
-                # An environment variable, because earlier releases reject `--small-demo`.
-                "DEMO": "small",
             },
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,

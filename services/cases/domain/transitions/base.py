@@ -45,7 +45,7 @@ class Transition:
     side.
     """
     internal: bool = False
-    """Whether the transition's details are visible to staff only."""
+    """Whether its facts are visible to staff only. Firms still see its name, time and author."""
     beside_appeal: bool = False
     """Whether the transition, and those that follow from it, remain available during an appeal."""
 

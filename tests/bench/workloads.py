@@ -68,7 +68,8 @@ async def _call(http: PlainHttp, method: str, path: str, body: object = None) ->
 
 @cache
 def _answers() -> dict[str, Any]:
-    return complete(next(k for k in map(CaseType, read_types()) if k.definition.code == TYPE))
+    kind = next(k for k in map(CaseType, read_types()) if k.definition.code == TYPE)
+    return complete(kind, more=lambda field: field.name == "handed_out_on")  # 0.5 requires it
 
 
 async def _register(firm: Firm, http: PlainHttp) -> None:

@@ -29,7 +29,7 @@ def test_all_missing_values_are_reported_at_once() -> None:
         ("processes.cases.env.WORKERS=24", "/processes/cases/env/WORKERS"),
         ("processes.cases.resources.limits.memory=1GB", "/processes/cases/resources/limits/memory"),
         ("postgres.instances=2", "/postgres/instances"),
-        ("postgres.image=postgresql:17.2", "/postgres/image"),
+        ("postgres.image=postgresql:18.1", "/postgres/image"),
         ("rabbitmq.replicas=2", "/rabbitmq/replicas"),
         ("ingress.extraHosts={https://vestvik.test}", "/ingress/extraHosts/0"),
         ("image.repository=entreprenorportalen", "must begin with a registry"),

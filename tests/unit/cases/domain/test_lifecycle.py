@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from typing import get_args
 
 import pytest
 
 import services.cases
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.enums import Status
+from services.cases.contract.types.records import CaseRecord, RecordSubject
 from services.cases.domain import lifecycle
 from services.cases.domain.diagram import document
 from services.cases.domain.guards import GUARDS
@@ -91,3 +93,10 @@ def test_anonymous_user_has_no_actions() -> None:
     now = open_context("decision", "draft", "firm")
     nobody = replace(now, actor=now.actor.model_copy(update={"audience": "public"}))
     assert lifecycle.available_actions(nobody) == []
+
+
+def test_the_journal_entry_of_an_internal_action_is_internal() -> None:
+    internal = {x.action for each in LIFECYCLES.values() for x in each if x.internal}
+    recorded = internal.intersection(get_args(RecordSubject))
+    assert recorded
+    assert [x for x in recorded if not CaseRecord.model_construct(subject=x).internal] == []

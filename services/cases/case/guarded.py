@@ -38,7 +38,7 @@ from services.cases.store import (
     utility_rules,
 )
 from services.cases.store.identity import STOPPED
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, once_per_read
 from services.chassis.messages import Actor
 
 
@@ -174,7 +174,7 @@ class GuardedCase:
         return None if newest is own else newest
 
     @cached_property
-    def _work_of_type(self) -> WorkTerms | None:
+    def work_of_type(self) -> WorkTerms | None:
         """The terms of the case's own type version, or of the newest if that version has none."""
         row, work, terms = self.row, self.work, self.type.definition.work
         if terms is None and row.status != "draft":
@@ -185,10 +185,7 @@ class GuardedCase:
     @property
     def approval(self) -> Approval | None:
         """What approving the case means; None if nobody applies for anything, as in an appeal."""
-        after = self.row.origin.is_after_the_work
-        return approval_of(
-            self.type, self.row.form, self._work_of_type, self.had_come, is_after_the_work=after
-        )
+        return _approval(self.work, self)
 
     @property
     def is_statement(self) -> bool:
@@ -199,14 +196,12 @@ class GuardedCase:
     @property
     def work_terms(self) -> WorkTerms | None:
         """The orders and final documentation that follow the approval; None if no work does."""
-        terms, approval = self._work_of_type, self.approval
-        has_work = approval is not None and approval.has_work
-        return work_for(self.type, self.row.form, terms) if terms and has_work else None
+        return _work_terms(self.work, self)
 
     @property
     def duty_terms(self) -> list[DutyTerms]:
         """The obligations that come with the approval. A statement gives none."""
-        terms, approval = self._work_of_type, self.approval
+        terms, approval = self.work_of_type, self.approval
         is_binding = approval is not None and approval.meaning != "statement"
         return work_for(self.type, self.row.form, terms).duties if terms and is_binding else []
 
@@ -215,7 +210,7 @@ class GuardedCase:
         """Whether the approval is a permit to build that shows no sign of being in use."""
         approval, form = self.approval, self.row.form
         if shipped := correction_of(self.type):
-            approval = approval_of(shipped, form, self._work_of_type, self.had_come)
+            approval = approval_of(shipped, form, self.work_of_type, self.had_come)
         if not (approval and approval.has_work and approval.meaning == "permit_to_build"):
             return False
         return not any(each.answered_at for each in self.after_approval.duties)
@@ -358,3 +353,16 @@ class GuardedCase:
             return None
         letter = letters.find_open(self.work.session, self.row.id)
         return letter.closing_announced_for if letter else None
+
+
+@once_per_read
+def _approval(_work: Work, case: GuardedCase) -> Approval | None:
+    form, after = case.row.form, case.row.origin.is_after_the_work
+    return approval_of(case.type, form, case.work_of_type, case.had_come, is_after_the_work=after)
+
+
+@once_per_read
+def _work_terms(_work: Work, case: GuardedCase) -> WorkTerms | None:
+    terms, approval = case.work_of_type, case.approval
+    has_work = approval is not None and approval.has_work
+    return work_for(case.type, case.row.form, terms) if terms and has_work else None

@@ -124,7 +124,9 @@ class VisibleCase(GuardedCase):
 
         `same_related` saves a query if the operation added no row that `related` has a flag for.
         """
-        return shown_to(self.actor, self.row.withheld, self.whole_view(same_related=same_related))
+        with self.work.reading():
+            whole = self.whole_view(same_related=same_related)
+        return shown_to(self.actor, self.row.withheld, whole)
 
     def whole_view(self, *, same_related: bool = False) -> CaseView:
         """Build the view with its shielded text, for a snapshot that is masked when it is read."""

@@ -42,7 +42,7 @@ def required(field: FieldView, shown: Values) -> bool:
 
 def condition_holds(condition: dict[str, list[str]], shown: Values) -> bool:
     """Return whether every field in the condition has one of its listed values."""
-    return all(
+    return not condition or all(
         not condition_values(shown.get(name)).isdisjoint(wanted)
         for name, wanted in condition.items()
     )

@@ -30,7 +30,7 @@ def autocommit[Operation: Callable[..., Any]](query: Operation) -> Operation:
 
 
 def once_per_read[Operation: Callable[..., Any]](query: Operation) -> Operation:
-    """Cache a query's result for the rest of an `autocommit` operation, which changes nothing.
+    """Cache a query's result for the rest of an `autocommit` operation or a `Work.reading` block.
 
     The query's first argument is the `Work` or its session, and the others must be hashable.
     """
@@ -128,6 +128,18 @@ class Work:
     def append(self, row: DeclarativeBase) -> None:
         """Buffer an append-only row, which cannot be queried until it is inserted at commit."""
         self.pending.rows.append(row)
+
+    @contextmanager
+    def reading(self) -> Iterator[None]:
+        """Let `once_per_read` cache its results within a block that changes nothing."""
+        if READ_RESULTS in self.session.info:
+            yield
+            return
+        self.session.info[READ_RESULTS] = {}
+        try:
+            yield
+        finally:
+            del self.session.info[READ_RESULTS]
 
     @contextmanager
     def savepoint(self, *, undo: bool = False) -> Iterator[None]:

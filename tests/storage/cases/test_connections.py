@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import count
+
 import pytest
 from sqlalchemy import create_engine, text, update
 from sqlalchemy.exc import OperationalError
@@ -11,6 +13,7 @@ from services.chassis.db import planned
 from services.chassis.db import transaction as engines
 from services.chassis.db.planned import run_planned
 from services.chassis.db.transaction import begin
+from services.chassis.db.work import once_per_read
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import SYSTEM
 
@@ -128,3 +131,16 @@ def test_flushed_case_is_prepared_up_to_a_limit(
         work.session.flush()
         work.session.execute(update(Case).where(Case.title == "Other").values(place=""))
     assert (driver.look(draft).title, _prepared_updates()) == ("Flushed", prepared)
+
+
+def test_a_result_is_cached_only_within_a_reading_block(driver: Driver) -> None:
+    calls = count(1)
+    query = once_per_read(lambda _work: next(calls))
+    with begin(SYSTEM) as work:
+        seen = [query(work)]
+        with work.reading():
+            with work.reading():
+                seen += [query(work)]
+            seen += [query(work)]
+        seen += [query(work), query(work)]
+    assert seen == [1, 2, 2, 3, 4]

@@ -31,7 +31,8 @@ from tests.journeys.visitor import Visitor
 from tests.releases.source import RELEASES, runnable
 
 ROUNDS = 5
-IDLE_SECONDS = 15.0
+IDLE_SECONDS = 60.0
+"""A shorter sample would catch the tasks that run every minute in one instance only."""
 SHARE = 1.05
 """The most that each figure may be, relative to the reference."""
 USERS, CASES, BROWSING_SECONDS = 50, 20_000, 60.0
@@ -74,13 +75,14 @@ def drain(testbed: Description) -> None:
     raise TimeoutError("the background work")
 
 
-def idle_cost(testbed: Description) -> Cost:
-    """Return each process's CPU milliseconds per idle second."""
-    before = by_process(testbed)
+def idle_costs(*testbeds: Description) -> list[Cost]:
+    """Return each process's CPU milliseconds per idle second, measured in the same minute."""
+    starts = list(map(by_process, testbeds))
     time.sleep(IDLE_SECONDS)
-    return {
-        name: (used - before[name]) / IDLE_SECONDS for name, used in by_process(testbed).items()
-    }
+    return [
+        {name: (used - before[name]) / IDLE_SECONDS for name, used in by_process(testbed).items()}
+        for testbed, before in zip(testbeds, starts, strict=True)
+    ]
 
 
 def round_cost(workload: Workload, firm: Firm, idle: Cost) -> Cost:
@@ -164,7 +166,7 @@ def _idle_result(idle: dict[str, Cost]) -> Result:
         f"<= {SHARE:.0%} of the reference",
         " / ".join(f"{name} {value:.1%}" for name, value in cores.items()),
         cores["ours"] <= SHARE * cores["reference"],
-        {name: [value * 100] for name, value in cores.items()},
+        {f"{x}, {name}": [ms / 10] for name in idle for x, ms in idle[name].items()},
         unit="%",
     )
 
@@ -176,7 +178,7 @@ def measure() -> list[Result]:
         for firm in firms.values():
             start_archiving(firm.testbed)
             drain(firm.testbed)
-        idle = {name: idle_cost(firm.testbed) for name, firm in firms.items()}
+        idle = dict(zip(firms, idle_costs(ours.here, reference), strict=True))
         return [
             *(_compare(workload, firms, idle) for workload in WORKLOADS),
             _compare_pages(firms, idle),

@@ -54,7 +54,7 @@ def measure() -> list[Result]:
             cursor.execute(OPEN, {"firm": crowd.firm_id, "cases": OPEN_CASES})
             cursor.execute('ANALYZE "case"')
             cursor.connection.commit()
-        firm, idle = Firm(testbed), cost.idle_cost(testbed)
+        firm, [idle] = Firm(testbed), cost.idle_costs(testbed)
         turns = [
             {path: cost.round_cost(_viewing(path), firm, idle) for path in (START, LIST)}
             for _ in range(cost.ROUNDS + 1)

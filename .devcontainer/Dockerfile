@@ -10,5 +10,3 @@ COPY --from=node /usr/local /usr/local
 RUN apt-get update \
     && apt-get install -y --no-install-recommends build-essential curl git libatomic1 procps \
     && git config --system --add safe.directory '*'
-# PostgreSQL needs file ownership, which a folder shared from macOS or Windows lacks.
-ENV DATA=/var/lib/entreprenorportalen

@@ -59,6 +59,7 @@ def running(*, isolated: bool) -> Iterator[Engine]:
             "pidfile": str(folder / "pid"),
             "hosts": [environment["DOCKER_HOST"]],
             "exec-opts": ["native.cgroupdriver=cgroupfs"],
+            "builder": {"gc": {"enabled": False}},  # an isolated engine builds from the cache alone
             **({} if isolated else _LEAVES_HOST_ALONE),
         }
         (folder / "daemon.json").write_text(json.dumps(settings))

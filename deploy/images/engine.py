@@ -84,8 +84,9 @@ def running(*, isolated: bool) -> Iterator[Engine]:
                 yield engine
             finally:
                 daemon.terminate()
-        for mounted in (folder / "run" / "netns" / "default", DATA):  # dockerd leaves these
-            subprocess.run(["umount", str(mounted)], capture_output=True, check=False)
+                daemon.wait()
+                for mounted in (folder / "run" / "netns" / "default", DATA):  # dockerd leaves these
+                    subprocess.run(["umount", str(mounted)], capture_output=True, check=False)
 
 
 def _environment(folder: Path) -> dict[str, str]:

@@ -90,8 +90,11 @@ def set_up(args: argparse.Namespace) -> list[str]:
         view = _merged_view(work, args)
         if view.training and args.administrator:
             raise CannotSetUp("A training utility has no staff: leave --administrator out.")
-        configure_utility(ConfigureUtility(view=view), work)
+        shown = configure_utility(ConfigureUtility(view=view), work).duty_phone
         output = [f"{view.name} is set up: {view.contractor_url}, {view.operator_url}"]
+        if args.duty_phone and shown != view.duty_phone:
+            contacts = f"{view.operator_url.rstrip('/')}/kontaktpunkter"
+            output.append(f"The emergency number is still {shown}. Change it at {contacts}.")
         if args.administrator:
             output += _invite_administrator(work, args.administrator, view)
         if args.lost_phone:

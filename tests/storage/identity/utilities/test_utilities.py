@@ -7,6 +7,7 @@ from typing import Any
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
+from services.identity import set_up
 from services.identity.accounts.reactions import on_contact_point_changed
 from services.identity.contract.operations.utilities import ConfigureUtility, ListUtilities
 from services.identity.contract.types.utilities import TwoFactorPolicy, UtilityView
@@ -86,3 +87,11 @@ def test_changed_duty_number_is_not_overwritten_by_the_file(driver: Driver) -> N
     kept = driver.request(ConfigureUtility(view=named), SYSTEM)
     assert (kept.short_name, kept.duty_phone) == ("Vestvik", "+4755500098")
     assert driver.published("utility_configured")[-1]["duty_phone"] == "+4755500098"
+
+
+def test_set_up_reports_a_duty_number_that_has_no_effect(driver: Driver, capsys: Any) -> None:
+    driver.request(ConfigureUtility(view=VESTVIK), SYSTEM)
+    consume_change("+4755500098")
+    for number, is_reported in (("55500098", False), ("55500013", True)):
+        assert set_up.main(["--utility", "vestvik", "--duty-phone", number]) == 0
+        assert ("still +4755500098. Change it at" in capsys.readouterr().out) == is_reported

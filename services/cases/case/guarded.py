@@ -140,6 +140,7 @@ class GuardedCase:
             time_requested=not by_firm
             and row.status == "information_requested"
             and firm_requests.is_time_requested(work, row.id),
+            question=row.asked_at is not None,
             expires_at=None if by_firm else draft_expires_at(row.updated_at, row.reminded_at),
         )
 

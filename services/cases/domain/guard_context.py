@@ -78,6 +78,8 @@ class GuardContext:
     """When the case may be closed as unanswered; None until the firm has been warned."""
     time_requested: bool = False
     """Whether the firm awaits an answer to a request for a later reply deadline."""
+    question: bool = False
+    """Whether the firm awaits an answer to a question."""
     only_accepted: bool = False
     """Whether the case is an accepted notice on which the firm has reported no work since."""
     started: bool = False

@@ -256,6 +256,7 @@ GUARDS: dict[str, Guard] = {
     "no_time_request": _requires(
         lambda x: not x.time_requested, "close_unanswered", "time_requested"
     ),
+    "no_open_question": _requires(lambda x: not x.question, "close_unanswered", "question_open"),
     "closing_announced": Guard("closing_not_announced", _closing_announced),
     "decided": Guard("no_decision", _decided),
     "may_appeal": Guard("nothing_to_appeal", _may_appeal),

@@ -78,6 +78,7 @@ def closed(guard: str, now: GuardContext) -> GuardContext:
         "within_a_year": replace(now, is_decision_old=True),
         "closing_announced": replace(now, closes_after=NOW + HOUR),
         "no_time_request": replace(now, time_requested=True),
+        "no_open_question": replace(now, question=True),
         "may_appeal": replace(now, may_appeal=False),
         "decided": replace(now, may_appeal=False),
         "appeal_here_alone": replace(now, appeal_case_open=True),

@@ -166,6 +166,8 @@ class UnansweredRow(Message):
     closable: bool
     time_requested: bool = False
     """Whether a request for more time is waiting, which blocks the closing."""
+    question: bool = False
+    """Whether a question from the firm is unanswered, which also blocks the closing."""
 
 
 class UnansweredLetters(Message):

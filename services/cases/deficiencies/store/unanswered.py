@@ -41,7 +41,7 @@ def list_unanswered(work: Work, limit: int) -> list[UnansweredRow]:
 def _row(
     work: Work, letter: Letter, case: Case, open_items: int, *, on_hold: bool
 ) -> UnansweredRow:
-    closes_after = letter.closing_announced_for
+    closes_after, question = letter.closing_announced_for, case.asked_at is not None
     return UnansweredRow(
         case_id=case.id,
         number_of_case=case.number,
@@ -56,6 +56,9 @@ def _row(
         due_at=letter.due_at,
         told_at=letter.overdue_told_at if closes_after else None,
         closes_after=closes_after,
-        closable=closes_after is not None and closes_after <= work.now and not on_hold,
+        closable=closes_after is not None
+        and closes_after <= work.now
+        and not (on_hold or question),
         time_requested=on_hold,
+        question=question,
     )

@@ -150,7 +150,7 @@ DEFICIENCY: tuple[Transition, ...] = (
         "closed_unanswered",
         "staff",
         "CaseClosedUnanswered",
-        guards=("handles_cases", "no_time_request", "closing_announced"),
+        guards=("handles_cases", "no_time_request", "no_open_question", "closing_announced"),
         clock="stop",
         optional=True,
     ),

@@ -16,6 +16,7 @@ from services.cases.contract.operations.deficiencies import (
     RequestInformation,
     SupplementCase,
 )
+from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import CreateCase, WithdrawCase
 from services.cases.contract.operations.endings import ReopenCase
 from services.cases.contract.operations.freezes import PlanFreeze
@@ -155,6 +156,18 @@ def _overdue(driver: Driver, count: int) -> list[CaseView]:
     assert driver.run_task("remind_of_letters") == count
     driver.at(_noon(2026, 10, 20))
     return requested
+
+
+def test_case_is_not_closed_while_the_firm_waits_for_an_answer(driver: Driver) -> None:
+    (case,) = _overdue(driver, 1)
+    close = CloseUnansweredCases(case_ids=[case.case_id], reason=REASON)
+    driver.request(SendMessage(case_id=case.case_id, kind="question", text="Hvilket kart?"), FIRM)
+    assert reasons(driver.look(case, CASEWORKER))["close_unanswered"] == "question_open"
+    (row,) = driver.request(ListUnanswered(), APPROVER).items
+    assert (row.closable, row.question) == (False, True)
+    assert driver.request(close, APPROVER).items[0].outcome == "refused"
+    driver.request(SendMessage(case_id=case.case_id, kind="answer", text="Vårt."), CASEWORKER)
+    assert driver.request(close, APPROVER).items[0].outcome == "closed"
 
 
 def test_bulk_closing_can_be_previewed_and_then_run(driver: Driver) -> None:

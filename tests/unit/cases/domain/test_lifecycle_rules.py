@@ -138,7 +138,9 @@ BLOCKED_BY = {
     "staff: awaiting_approval decide approved": "is_approver not_own_proposal",
     "staff: approved correct_decision": "is_approver decided",
     "staff: in_progress extend": "handles_cases limit_running",
-    "staff: information_requested close_unanswered": "no_time_request closing_announced",
+    "staff: information_requested close_unanswered": (
+        "no_time_request no_open_question closing_announced"
+    ),
     "staff: approved check_item": "checks_documentation",
     "staff: completion_reported approve_documentation": "documentation_complete",
     "staff: under_construction close": "documentation_complete",

@@ -47,6 +47,7 @@ reason:
   limit_passed: The deadline is not running.
   over_a_year: The decision is more than a year old, so a late appeal cannot be considered.
   closing_not_announced: The case can be closed without a reply once the applicant has been warned and the notice period has ended.
+  question_open: The applicant has asked a question. Answer that first.
   nothing_to_appeal: The case has no decision that can be appealed.
   appeal_not_late: The appeal was received on time.
   appeal_sent_on: The appeal is with the appeal body.

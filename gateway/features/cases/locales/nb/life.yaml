@@ -47,6 +47,7 @@ reason:
   limit_passed: Fristen løper ikke.
   over_a_year: Det er mer enn ett år siden vedtaket. En for sen klage kan da ikke behandles.
   closing_not_announced: Saken kan avsluttes uten svar når søkeren er varslet og varslingstiden er ute.
+  question_open: Søkeren har stilt et spørsmål. Svar på det først.
   nothing_to_appeal: Saken har ikke et vedtak som kan påklages.
   appeal_not_late: Klagen kom i tide.
   appeal_sent_on: Klagen er sendt til klageinstansen.

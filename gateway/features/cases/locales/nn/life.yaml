@@ -47,6 +47,7 @@ reason:
   limit_passed: Fristen går ikkje.
   over_a_year: Det er meir enn eitt år sidan vedtaket. Ei for sein klage kan då ikkje handsamast.
   closing_not_announced: Saka kan avsluttast utan svar når søkjaren er varsla og varslingstida er ute.
+  question_open: Søkjaren har stilt eit spørsmål. Svar på det først.
   nothing_to_appeal: Saka har ikkje eit vedtak ein kan klage på.
   appeal_not_late: Klaga kom i tide.
   appeal_sent_on: Klaga er send til klageinstansen.

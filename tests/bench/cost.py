@@ -1,7 +1,7 @@
 """Benchmark the CPU time of a registered case, API reads and live pages, against a reference.
 
-The reference is the latest release, or the checkout that `REFERENCE` names. Both instances run at
-the same time and are measured in alternation.
+The reference is the latest release, or the checkout that `REFERENCE` names. Both instances do the
+same work at the same time, so that a change in the machine's speed affects both.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import tempfile
 import time
 from collections import defaultdict
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from deploy.local.description import Description
@@ -102,11 +103,13 @@ def total(cost: Cost) -> float:
 
 
 def _compare(workload: Workload, firms: dict[str, Firm], idle: dict[str, Cost]) -> Result:
-    """Measure both versions in alternation, after one round of warm-up."""
-    turns = [
-        {name: round_cost(workload, firm, idle[name]) for name, firm in firms.items()}
-        for _ in range(ROUNDS + 1)
-    ][1:]
+    """Measure both versions at once, after one round of warm-up."""
+
+    def cost_of(name: str) -> tuple[str, Cost]:
+        return name, round_cost(workload, firms[name], idle[name])
+
+    with ThreadPoolExecutor(len(firms)) as pool:
+        turns = [dict(pool.map(cost_of, firms)) for _ in range(ROUNDS + 1)][1:]
     shares = [total(turn["ours"]) / total(turn["reference"]) for turn in turns]
     ours, reference = (statistics.median(total(turn[name]) for turn in turns) for name in firms)
     series = defaultdict(list)

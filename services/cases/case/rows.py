@@ -7,12 +7,14 @@ from typing import Any
 
 from services.cases.case import versions
 from services.cases.contract.types.case import CaseRow, MatchedAnswer
+from services.cases.contract.types.parties import ApplicantView
 from services.cases.model import Case
 from services.cases.store.list_rows import ListedCase
 
 
 def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
     """Return the view fields that case lists and the case page have in common."""
+    firm = case.firm
     return {
         "case_id": case.id,
         "number": case.number,
@@ -27,8 +29,8 @@ def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
         "noted": case.status == "approved"
         and case.case_class == "notice"
         and not case.has_decision,
-        "firm": case.firm,
-        "applicant": case.applicant,
+        "firm": firm,
+        "applicant": ApplicantView.of(firm, case.addressee),
         "place": case.place,
         "customer": case.customer,
         "own_reference": case.own_reference,

@@ -23,7 +23,7 @@ from services.cases.contract.types.enums import (
     WaitingOn,
 )
 from services.cases.contract.types.objections import ObjectionKind
-from services.cases.contract.types.parties import ApplicantView, ClientView, FirmRef, PersonRef
+from services.cases.contract.types.parties import ClientView, FirmRef, PersonRef
 from services.cases.model import Case, CaseSeen, Zone, shown_names
 from services.cases.model.case import answer
 from services.cases.model.case_indexes import FITTER, OWN_REFERENCE
@@ -104,9 +104,8 @@ class ListedCase(NamedTuple):
         )
 
     @property
-    def applicant(self) -> ApplicantView:
-        addressee = ClientView(**self.addressee_json) if self.addressee_json else None
-        return ApplicantView.of(self.firm, addressee)
+    def addressee(self) -> ClientView | None:
+        return ClientView(**self.addressee_json) if self.addressee_json else None
 
     @property
     def caseworker(self) -> PersonRef | None:
@@ -142,10 +141,10 @@ def read(work: Work, case_ids: Sequence[str]) -> list[ListedCase]:
         return []
     values = {**access.parameters(work.actor), "case_ids": list(case_ids)}
     rows = run_planned(work.session, _statement(access.side_of(work.actor)), values)
-    found = {row[0]: ListedCase(*row) for row in rows}
+    found = {row[0]: row for row in rows}
     kinds = objections.kinds_by_case(work, list(found))
     return [
-        found[case_id]._replace(objection_kinds=kinds[case_id])
+        ListedCase(*found[case_id], objection_kinds=kinds[case_id])
         for case_id in case_ids
         if case_id in found
     ]

@@ -7,10 +7,21 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select, update
+from sqlalchemy import (
+    ARRAY,
+    ColumnElement,
+    Select,
+    Text,
+    and_,
+    any_,
+    bindparam,
+    or_,
+    select,
+    update,
+)
 from sqlalchemy.orm import Session
 
-from services.chassis.db.planned import run_planned
+from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.messages.modules import Module, unavailable_modules
 from services.chassis.settings import settings
 from services.notify.directory.base import Base
@@ -25,6 +36,11 @@ from services.notify.directory.model import (
 
 _DISPOSED = 2**31 - 1
 """The revision of a disposed case, which no event exceeds."""
+_PEOPLE = (
+    select(Contact)
+    .where(Contact.person_id == any_(bindparam("ids", type_=ARRAY(Text))))
+    .execution_options(**PLANNED)
+)
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:
@@ -57,8 +73,7 @@ def mobile_of(session: Session, person_id: str) -> str | None:
 
 def people(session: Session, ids: Sequence[str]) -> dict[str, Contact]:
     """Return the contacts with these ids, by id. Unknown ids are skipped."""
-    found = session.scalars(select(Contact).where(Contact.person_id.in_(ids)))
-    return {each.person_id: each for each in found}
+    return {each.person_id: each for each in session.scalars(_PEOPLE, {"ids": list(ids)})}
 
 
 def find_utility(session: Session, utility: str) -> Utility | None:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
+from functools import cache
 from typing import Any
 
-from sqlalchemy import delete, func, select
+from sqlalchemy import Select, delete, func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import PLANNED
 from services.chassis.messages import is_practice
 from services.notify.contract.types.preferences import Wishes
 from services.notify.delivery.model.preferences import Gathered, Preference
@@ -38,15 +40,19 @@ SMALL_OFFICE = 3
 
 def wanting_new_work(session: Session, utility: str) -> Sequence[Contact]:
     """Return the staff who get a mail about new work. In a small office, that is the default."""
-    if is_practice(utility):
-        return []
+    return [] if is_practice(utility) else session.scalars(_select_wanting(utility)).all()
+
+
+@cache
+def _select_wanting(utility: str) -> Select[Contact]:
     staff = select(func.count()).where(is_staff(utility)).correlate(None).scalar_subquery()
-    return session.scalars(
+    return (
         select(Contact)
         .outerjoin(Preference, Preference.person_id == Contact.person_id)
         .where(is_staff(utility), func.coalesce(Preference.new_work, staff <= SMALL_OFFICE))
         .order_by(Contact.person_id)
-    ).all()
+        .execution_options(**PLANNED)
+    )
 
 
 def put(session: Session, person_id: str, **values: Any) -> None:

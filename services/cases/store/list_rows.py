@@ -82,8 +82,9 @@ class ListedCase(NamedTuple):
     """When the other side last changed the case."""
     seen_at: datetime | None
     unread: int
-    found_in_message: str = ""
     objection_kinds: Sequence[ObjectionKind] = ()
+    """The first field that the statement does not return."""
+    found_in_message: str = ""
 
     @property
     def is_running(self) -> bool:
@@ -144,7 +145,7 @@ def read(work: Work, case_ids: Sequence[str]) -> list[ListedCase]:
     found = {row[0]: row for row in rows}
     kinds = objections.kinds_by_case(work, list(found))
     return [
-        ListedCase(*found[case_id], objection_kinds=kinds[case_id])
+        ListedCase._make((*found[case_id], kinds[case_id], ""))
         for case_id in case_ids
         if case_id in found
     ]

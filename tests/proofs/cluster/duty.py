@@ -83,8 +83,14 @@ class Duty:
         with suppress(AssertionError):
             until(lambda: self.reports.keys() <= arrival_times(self._bed, "call").keys(), within=90)
         calls = arrival_times(self._bed, "call")
-        assert not self.reports.keys() - calls.keys(), "these reports never rang"
+        unnamed = {x: str(sent) for x, (sent, _) in self.reports.items() if x not in calls}
+        assert not unnamed, f"no call named {unnamed}; the phones got:\n{self._received()}"
         return {
             marker: (min(calls[marker]) - sent).total_seconds()
             for marker, (sent, _) in self.reports.items()
         }
+
+    def _received(self) -> str:
+        phones = Phones(self._bed.sandbox_url)
+        messages = (each for phone in ON_CALL.values() for each in phones.messages(phone))
+        return "\n".join(f"{x['sent_at']} {x['kind']} {x['body']}" for x in messages)

@@ -36,6 +36,12 @@ IS_BATCHED = Incident.source_count > len(MAX_SMS)
 """The SQL equivalent of `call_limits.is_batched`."""
 IS_TEST = Incident.reference.startswith("T-")
 """The SQL equivalent of `contract.references.is_test` for incidents."""
+_ADD = (
+    insert(Incident)
+    .on_conflict_do_nothing()
+    .returning(Incident.reference)
+    .execution_options(dml_strategy="raw")
+)
 
 
 def lock(session: Session, reference: str) -> Incident | None:
@@ -70,10 +76,7 @@ def add(session: Session, incident: Incident) -> bool:
     A concurrent duplicate blocks here.
     """
     values = {column.name: getattr(incident, column.name) for column in Incident.__table__.columns}
-    added = session.execute(
-        insert(Incident).values(values).on_conflict_do_nothing().returning(Incident.reference)
-    ).scalar_one_or_none()
-    return added is not None
+    return session.execute(_ADD, values).first() is not None
 
 
 def waits_for(session: Session, reference: str, phone: str) -> bool:

@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from typing import Literal
 
 from sqlalchemy import ColumnElement, and_, case, delete, exists, func, select, text, update
-from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
@@ -23,6 +22,10 @@ PasswordGiven = Literal["password", "known-password", "own-password"]
 Each has its own counter, so that an attacker's guesses do not lock out the owner.
 """
 _TRY = text("SELECT pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
+_ADD = text("""
+INSERT INTO guard (subject, in_row, in_window, window_from, not_before, touched_at)
+VALUES (:subject, 0, 0, :at, :at, :at) ON CONFLICT DO NOTHING
+""")
 
 
 def claim(session: Session, subject: str, at: datetime, *, disables: bool = True) -> int | None:
@@ -33,13 +36,7 @@ def claim(session: Session, subject: str, at: datetime, *, disables: bool = True
     but never disable the factor.
     """
     most = waits.MAX_CONSECUTIVE if disables else waits.MAX_CONSECUTIVE - 1
-    session.execute(
-        insert(Guard)
-        .values(
-            subject=subject, in_row=0, in_window=0, window_from=at, not_before=at, touched_at=at
-        )
-        .on_conflict_do_nothing()
-    )
+    session.execute(_ADD, {"subject": subject, "at": at})
     stale = _is_stale(at)
     in_row = session.execute(
         update(Guard)

@@ -23,6 +23,7 @@ _PUBLIC = r"""
 """
 """Base query that selects the public columns of publicly visible firms."""
 _ONE = text(_PUBLIC + " AND firm.firm_id = :firm_id")
+_PREPARE = text("SELECT folded(:q), set_config('pg_trgm.word_similarity_threshold', :least, true)")
 _SEARCH = text(
     _PUBLIC
     + r"""
@@ -76,11 +77,7 @@ def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
     Digits match the start of the organisation number. Rejected and suspended firms are excluded.
     """
     digits = "".join(q.split()) if _NUMBER.fullmatch(q) else ""
-    session.execute(
-        text("SELECT set_config('pg_trgm.word_similarity_threshold', :least, true)"),
-        {"least": MIN_SIMILARITY},
-    )
-    pattern = session.execute(text("SELECT folded(:q)"), {"q": q}).scalar_one()
+    pattern = session.execute(_PREPARE, {"q": q, "least": MIN_SIMILARITY}).scalar_one()
     return session.execute(
         _SEARCH,
         {

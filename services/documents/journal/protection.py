@@ -54,8 +54,9 @@ def _settle(work: Work, group: list[CaseAccess]) -> None:
     for row, shielding in persons.list_shielded(
         work.session, group[0].case_id, ~Shielding.in_force
     ):
-        shielding.in_force = True
-        if work.now - shielding.shielded_at > _LATE:
+        is_awaited = shielding.apply_at is None and work.now - shielding.shielded_at > _LATE
+        shielding.in_force, shielding.apply_at = True, None
+        if is_awaited:
             late = ShieldingInForce(
                 case_id=row.case_id,
                 number=numbers[row.case_id],

@@ -39,7 +39,7 @@ def apply_inherited_shieldings(work: Work) -> int:
         shielding = LockedDocument.lock(work, row).shielding
         if shielding is None or shielding.apply_at is None:
             continue
-        hid_only_pdf, shielding.apply_at = shielding.apply_at < shielding.shielded_at, None
+        hid_only_pdf, shielding.in_force = shielding.apply_at < shielding.shielded_at, False
         if hid_only_pdf and not (row.upload_id or shielding.along or shielding.widened):
             letter_shielding.shield_revealing(work, row, shielding.terms())
         letter_shielding.publish_withheld(work, row.case_id, again=True)

@@ -69,7 +69,7 @@ class Shielding(Base):
     in_force: Mapped[bool] = mapped_column(server_default="true")
     """Whether the other services have confirmed that they apply it."""
     apply_at: Mapped[datetime | None] = mapped_column(server_default="epoch")
-    """Set until a periodic task has applied what an upgrade adds to an earlier shielding."""
+    """Set until what an upgrade adds to an earlier shielding is applied, and confirmed."""
     shielded_at: Mapped[datetime]
     shielded_by_id: Mapped[str]
     shielded_by_name: Mapped[str]

@@ -318,8 +318,15 @@ def test_a_shielding_from_before_the_upgrade_reaches_the_revision(life, monkeypa
     assert all(x.shielding is None for x in life.others.entries(revision))
     upgrade(life, monkeypatch)
     assert not life.others.entries(main)[0].shielding.in_force
-    life.town.portal.sweep("apply_inherited_shieldings")
+    portal = life.town.portal
+    portal.paused = {"documents"}
+    portal.sweep("apply_inherited_shieldings")
+    assert not life.others.entries(main)[0].shielding.in_force
+    portal.set_clock(clock.now() + timedelta(minutes=1))
+    portal.paused = set()
+    portal.deliver("documents")
     assert life.others.entries(main)[0].shielding.in_force
+    assert not portal.sql("notify", "SELECT 1 FROM delivery WHERE message = 'shielding_in_force'")
     assert places(life, "b", CLIENT, main, revision) == set()
 
 

@@ -283,7 +283,7 @@ def _phrases(
 
 def list_inherited(session: Session, now: datetime) -> Sequence[Document]:
     """List a batch of documents whose shielding by an earlier release is due to be applied."""
-    due = select(Document).where(_shielded(Shielding.apply_at <= now))
+    due = select(Document).where(_shielded((Shielding.apply_at <= now) & Shielding.in_force))
     return session.scalars(due.order_by(Document.case_id).limit(20)).all()
 
 

@@ -193,7 +193,7 @@ def test_an_inherited_shielding_is_published_once(file_id):
     receipt_naming(NAME)
     shield(receipt_naming_again(NAME), "party", confirmed=SURE)
     with begin(SYSTEM) as work:
-        work.session.execute(text("UPDATE shielding SET apply_at = DEFAULT"))
+        work.session.execute(text("UPDATE shielding SET apply_at = DEFAULT, in_force = DEFAULT"))
     for minutes, published in ((0, 2), (200, 2)):
         with begin(SYSTEM) as work:
             work.now = later(minutes=minutes)

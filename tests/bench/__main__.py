@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from deploy.local.description import Description
 from tests.bench import (
+    alerts,
     bulk_mail,
     cost,
     files,
@@ -35,6 +36,7 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
     "rpc": rpc.measure,
     "files": files.measure,
     "bulk-mail": bulk_mail.measure,
+    "alerts": alerts.measure,
     "start": start.measure,
     "logins": logins.measure,
     "pages": pages.measure,
@@ -51,24 +53,11 @@ NAMES = (
     "users",
     "overload",
 )
-ALIASES = {
-    "S1": "rpc",
-    "S2": "submit",
-    "S2C": "cost",
-    "S3": "lists",
-    "S4": "files",
-    "S6": "bulk-mail",
-    "S7": "start",
-    "S9": "logins",
-    "S11": "renames",
-    "S12": "import",
-}
-"""Values of `BENCH` that earlier releases used; they keep working."""
 
 
 def chosen() -> list[str]:
     """Return the benchmarks that `BENCH` selects."""
-    return selected("BENCH", NAMES, ALIASES)
+    return selected("BENCH", NAMES)
 
 
 def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:

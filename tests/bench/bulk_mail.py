@@ -50,9 +50,11 @@ class MailServer:
 
 
 @contextmanager
-def _mail_server() -> Iterator[MailServer]:
+def mail_server(seconds_per_mail: float = 0) -> Iterator[MailServer]:
     port = assign(("mail",), {}, ())["mail"]
-    process = subprocess.Popen([sys.executable, "-m", "tests.bench.mail_server", str(port)])
+    process = subprocess.Popen(
+        [sys.executable, "-m", "tests.bench.mail_server", str(port), str(seconds_per_mail)]
+    )
     made = MailServer(port)
     try:
         until(lambda: _answers(made), what="the mail server")
@@ -68,18 +70,18 @@ def _answers(server: MailServer) -> bool:
     return False
 
 
-def _restart(testbed: Description, environment: dict[str, str]) -> None:
+def restart(testbed: Description, environment: dict[str, str]) -> None:
     testbed.control.stop("notify")
     testbed.control.start("notify", environment)
     testbed.control.wait_ready("notify")
 
 
-def _rings(testbed: Description) -> Iterator[float]:
+def time_rings(testbed: Description) -> Iterator[float]:
     """Yield the seconds from report to call for successive reports, alternating utilities."""
     return (time_call(testbed, list(ON_CALL)[number % len(ON_CALL)], number) for number in count())
 
 
-def _call_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[float]:
+def call_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[float]:
     """Time calls at the permitted rate until `is_over(number of calls)` is true."""
     taken: list[float] = []
     due = time.monotonic()
@@ -97,22 +99,22 @@ def measure(testbed: Description) -> list[Result]:
     with engine.begin() as connection:
         connection.execute(text(ADD), {"readers": READERS})
     engine.dispose()
-    rings = _rings(testbed)
-    with _mail_server() as server, Visitor(testbed, "operator", compares=False) as editor:
+    rings = time_rings(testbed)
+    with mail_server() as server, Visitor(testbed, "operator", compares=False) as editor:
         editor.log_in_anew(*STAFF["editor"])
-        _restart(testbed, {"SMTP_PORT": str(server.port), "LOG_FORMAT": "json"})
+        restart(testbed, {"SMTP_PORT": str(server.port), "LOG_FORMAT": "json"})
         try:
-            alone = _call_until(lambda rung: rung == RINGS_ALONE, rings)
+            alone = call_until(lambda rung: rung == RINGS_ALONE, rings)
             before, _ = server.taken()
             post = {"title": {"nb": "Til alle"}, "lead": {"nb": "Les."}, "body": {"nb": "Vann."}}
             slug = editor.post("/operator/news", post)["slug"]
             started = time.monotonic()
             editor.post(f"/operator/news/{slug}/publish", {})
-            meanwhile = _call_until(lambda _: server.taken()[0] - before >= READERS, rings)
+            meanwhile = call_until(lambda _: server.taken()[0] - before >= READERS, rings)
             seconds = time.monotonic() - started
             _, addresses = server.taken()
         finally:
-            _restart(testbed, {})
+            restart(testbed, {})
     return [_result(seconds, addresses, alone, meanwhile)]
 
 

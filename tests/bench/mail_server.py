@@ -1,4 +1,4 @@
-"""`python -m tests.bench.mail_server PORT`: an SMTP sink that discards all mail.
+"""`python -m tests.bench.mail_server PORT SECONDS`: an SMTP sink that takes that long per mail.
 
 It answers HELP with the number of mails and of distinct recipients.
 """
@@ -33,6 +33,8 @@ async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
         writer.write(answer + b"\r\n")
         if command == b"DATA":
             await reader.readuntil(b"\r\n.\r\n")
+            if seconds := float(sys.argv[2]):
+                await asyncio.sleep(seconds)
             taken += 1
             writer.write(b"250 taken\r\n")
         if command == b"QUIT":

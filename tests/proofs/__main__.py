@@ -12,7 +12,7 @@ import sys
 
 from deploy.local.paths import ROOT
 from services.chassis import clock
-from tests.proofs.ledger import ALIASES, PROOFS, Proof
+from tests.proofs.ledger import PROOFS, Proof
 from tests.support.runs import selected, store_results
 
 SEED = os.environ.get("SEED", "20261124")
@@ -79,7 +79,7 @@ def run(proof: Proof) -> tuple[bool, str]:
 def chosen() -> list[Proof]:
     """Return the proofs that `PROOFS` selects."""
     by_name = {proof.name: proof for proof in PROOFS}
-    return [by_name[name] for name in selected("PROOFS", list(by_name), ALIASES)]
+    return [by_name[name] for name in selected("PROOFS", list(by_name))]
 
 
 def main() -> int:

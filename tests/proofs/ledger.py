@@ -261,27 +261,3 @@ PROOFS = (
         ("tests",),
     ),
 )
-
-ALIASES = {
-    "P1": "submissions",
-    "P2": "kill-points",
-    "P3": "emergencies",
-    "P4": "uncertain-delivery",
-    "P5": "guesses",
-    "P6": "stolen-password",
-    "P7": "authorization",
-    "P8": "viruses",
-    "P9": "broker",
-    "P10": "poison-messages",
-    "P11": "event-order",
-    "P12": "upgrade",
-    "P13": "deadlines",
-    "P14": "backup",
-    "P15": "callbacks",
-    "P16": "hostile-files",
-    "P17": "floods",
-    "P18": "interruptions",
-    "P19": "documented-commands",
-    "P20": "previews",
-}
-"""Values of `PROOFS` that earlier releases used; they keep working."""

@@ -11,13 +11,12 @@ from typing import Any
 from deploy.local.paths import DataFolder
 
 
-def selected(variable: str, names: Sequence[str], aliases: Mapping[str, str]) -> list[str]:
+def selected(variable: str, names: Sequence[str]) -> list[str]:
     """Return the names that the variable lists, in the order of `names`; all if it is empty.
 
     An unknown value ends the program with a message that lists the valid names.
     """
-    given = [value for part in os.environ.get(variable, "").split(",") if (value := part.strip())]
-    wanted = [aliases.get(value, value) for value in given]
+    wanted = [value for part in os.environ.get(variable, "").split(",") if (value := part.strip())]
     if unknown := [value for value in wanted if value not in names]:
         raise SystemExit(
             f"Unknown value of {variable}: {', '.join(unknown)}. Choose from: {', '.join(names)}."

@@ -20,18 +20,11 @@ def chosen_proofs() -> list[str]:
     return [proof.name for proof in proofs.chosen()]
 
 
-def test_name_and_alias_select_the_same_run(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("PROOFS", "P12, broker,upgrade")
-    monkeypatch.setenv("BENCH", "S3,S2C,lists")
+def test_names_select_their_runs_once_and_in_order(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PROOFS", "upgrade, broker,upgrade")
+    monkeypatch.setenv("BENCH", "lists,cost")
     assert chosen_proofs() == ["broker", "upgrade"]
     assert bench.chosen() == ["cost", "lists"]
-
-
-def test_every_alias_selects_a_distinct_run(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("PROOFS", ",".join(f"P{number}" for number in range(1, 21)))
-    monkeypatch.setenv("BENCH", "S1,S2,S2C,S3,S4,S6,S7,S9,S11,S12")
-    assert len(chosen_proofs()) == 20
-    assert len(bench.chosen()) == 10
 
 
 def test_no_value_selects_everything(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -144,7 +144,7 @@ class NotifyService:
     escalate_incidents = sweep(incidents_sweeps.escalate_incidents, every=2)
     send_test_alarm = sweep(incidents_sweeps.send_test_alarm, every=30)
     call_about_notices = sweep(public_notices_sweeps.call_about_notices, every=30)
-    alert_subscribers = sweep(public_notices_sweeps.alert_subscribers, every=5)
+    alert_subscribers = sweep(public_notices_sweeps.alert_subscribers, every=2)
     purge_unconfirmed_subscriptions = sweep(
         public_notices_sweeps.purge_unconfirmed_subscriptions, every=3600
     )

@@ -13,6 +13,7 @@ from services.notify.delivery.rules.text_pace import TextPace
 from services.notify.incidents.rules.weekly_test import WeeklyTest
 
 IMPLICIT_TLS_PORT = 465
+EXCHANGE_A_MINUTE = 30
 """The SMTP port that uses implicit TLS (RFC 8314)."""
 Origin = Annotated[str, AfterValidator(normalise_origin)]
 
@@ -122,6 +123,10 @@ class MailSettings(BaseSettings):
     """Connections that each notify replica opens to the mail server. Microsoft 365 allows 3 in
     total, so use 1 with two or three replicas.
     """
+    alert_mails_a_minute: int | None = Field(default=None, ge=0)
+    """Alerts to residents by mail per minute; 0 for as fast as the server accepts them. If unset,
+    it is 30 for `smtp.office365.com`, and 0 for any other server.
+    """
     smtp_user: str = ""
     """SMTP user; empty if the server needs no login."""
     smtp_password: SecretStr = SecretStr("")
@@ -199,10 +204,10 @@ class TextRate(BaseSettings):
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
-    texts_a_minute: int = Field(30, ge=0)
-    """SMS per minute, for all notify replicas together; 0 for no limit. Codes and emergency paging
-    are exempt, and so find a short queue at the provider. Alerts to residents are limited, even
-    urgent ones.
+    texts_a_minute: int = Field(180, ge=0)
+    """SMS per minute, for all notify replicas together; 0 for no limit. One of over three segments
+    counts as more. Codes and emergency paging are exempt, and so find a short queue at the
+    provider. Alerts to residents are limited, even urgent ones.
     """
 
 
@@ -318,6 +323,13 @@ def text_hours() -> TextHours:
 def text_pace() -> TextPace:
     """Return the process's rate limiter for non-urgent SMS."""
     return TextPace(TextRate().texts_a_minute)
+
+
+def mails_a_minute() -> int:
+    """Return the limit on alerts by mail; 0 for none."""
+    mail = mail_settings()
+    documented = EXCHANGE_A_MINUTE if mail.smtp_host.lower() == "smtp.office365.com" else 0
+    return documented if mail.alert_mails_a_minute is None else mail.alert_mails_a_minute
 
 
 @lru_cache(maxsize=1)

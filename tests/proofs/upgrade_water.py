@@ -5,7 +5,7 @@ from __future__ import annotations
 from deploy.local.description import Description
 from tests.journeys.phones import Phones
 from tests.proofs import upgrade_data as data
-from tests.storage.lives.test_outages import position, squares
+from tests.storage.lives.night import position, squares
 from tests.support.waiting import until
 
 RESIDENT = "+4799900050"

@@ -28,6 +28,8 @@ from services.notify.contract.types.seminars import SeminarList, SeminarRow
 
 CACHE_SECONDS = 2.0
 NOTICES_PER_CALL = 100
+OTHER_NOTICES_SHOWN = 20
+"""Plans, soonest first, and then endings. What is in force has no limit."""
 NEWS_SHOWN = 3
 NEWS_AGE = timedelta(days=365)
 """Older articles are only in the news list, since the front page calls its selection the latest."""
@@ -53,6 +55,10 @@ async def _list_in_effect(services: Services, utility: str) -> PublicNotices:
         page = await services.call(request.model_copy(update={"cursor": page.next}))
         items += page.items
     return PublicNotices(items=items)
+
+
+def _has_begun(notice: PublicNoticeView) -> bool:
+    return notice.starts_at is not None and notice.starts_at <= clock.now()
 
 
 class _CachedQueries:
@@ -108,8 +114,7 @@ class FrontPageCache:
 
     async def disruptions(self, utility: str) -> list[PublicNoticeView]:
         """Return the notices about what is going on now, without plans and endings."""
-        holding, now = (await self._queries(utility).notices.get()).items, clock.now()
-        return [each for each in holding if each.starts_at and each.starts_at <= now]
+        return list(filter(_has_begun, (await self._queries(utility).notices.get()).items))
 
     async def get(self, utility: str) -> FrontPage:
         """Return a utility's front page, with stale or empty sections if a service is down."""
@@ -122,8 +127,8 @@ class FrontPageCache:
         )
         since = clock.now() - NEWS_AGE
         recent = [each for each in news.items if each.published_at and each.published_at > since]
-        now = clock.now()
-        ongoing_first = sorted(
-            notices.items, key=lambda x: (x.starts_at is None, (x.starts_at or now) > now)
-        )
-        return FrontPage(ongoing_first, recent, seminars.items, types.items)
+        ongoing = [each for each in notices.items if _has_begun(each)]
+        others = [each for each in notices.items if not _has_begun(each)]
+        plans_first = sorted(others, key=lambda x: (x.starts_at is None, x.starts_at or since))
+        shown = [*ongoing, *plans_first[:OTHER_NOTICES_SHOWN]]
+        return FrontPage(shown, recent, seminars.items, types.items)

@@ -20,6 +20,7 @@ from services.cases.contract.types.sites import SiteContact, SurveyedSite, WorkS
 from services.chassis.messages import Message
 from services.identity.contract.operations.firms import GetContact
 from services.notify.contract.types.incidents import IncidentView
+from services.notify.contract.types.public_notices import Corner
 
 MAX_ADDRESS_LENGTH = 100
 MAX_FIRM_LOOKUPS = 5
@@ -58,7 +59,7 @@ async def surroundings(
     request: Request, caller: Caller, incident: IncidentView
 ) -> IncidentSurroundings:
     """Look up the work near an incident, with a short timeout for each service. Never raises."""
-    query = await locate(request, caller, incident)
+    query = await _query(request, caller, incident)
     if query is None:
         return IncidentSurroundings(state="no_position")
     found = await or_none(caller.call(query), within=MAX_WAIT)
@@ -71,23 +72,24 @@ async def surroundings(
     )
 
 
-async def locate(request: Request, caller: Caller, incident: IncidentView) -> ListWorkNearby | None:
-    return await or_none(_query(request, caller, incident), within=MAX_WAIT)
+async def locate(request: Request, caller: Caller, address: str) -> Corner | None:
+    """Return an address's position, if the register answers in time with one exact match."""
+    if len(address) > MAX_ADDRESS_LENGTH or not any(map(str.isdigit, address)):
+        return None
+    answer = await or_none(find_local(request, caller, AddressQuery(q=address)), within=MAX_WAIT)
+    hit = answer.items[0] if answer and answer.exact else None
+    if hit is None or hit.lat is None or hit.lon is None:
+        return None
+    return Corner(lat=hit.lat, lon=hit.lon)
 
 
 async def _query(request: Request, caller: Caller, incident: IncidentView) -> ListWorkNearby | None:
-    """Use the incident's position, or else its address if the register has one exact match."""
+    """Use the incident's position, or else that of its address."""
     if incident.lat is not None and incident.lon is not None:
         with suppress(ValidationError):  # a report is accepted with a position outside Norway too
             return ListWorkNearby(lat=incident.lat, lon=incident.lon)
-    address = incident.report.place.address
-    if len(address) > MAX_ADDRESS_LENGTH or not any(map(str.isdigit, address)):
-        return None
-    answer = await find_local(request, caller, AddressQuery(q=address))
-    hit = answer.items[0] if answer.exact else None
-    if hit is None or hit.lat is None or hit.lon is None:
-        return None
-    return ListWorkNearby(lat=hit.lat, lon=hit.lon)
+    at = await locate(request, caller, incident.report.place.address)
+    return ListWorkNearby(lat=at.lat, lon=at.lon) if at else None
 
 
 async def _with_contact(caller: Caller, site: WorkSite) -> WorkSite:

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from services.cases.contract.events.orders import OutagePhase
+from services.cases.contract.events.orders import WaterFact
+from services.cases.contract.outages import OutagePhase, phase_of_order
 from services.cases.contract.types.enums import OrderKind, OrderStatus
 from services.cases.contract.types.orders import OrderEntry
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.order_moves import ABANDONED, HOLDS_A_CREW, OPEN
+from services.cases.domain.order_moves import ABANDONED, CONFIRMED, HOLDS_A_CREW, OPEN
+
+_SCHEDULED = (*CONFIRMED, "started")
+_CALLED_OFF = (*ABANDONED, "postponed")
 
 
 class Order(Protocol):
@@ -46,15 +50,20 @@ class CaseOutage[Row: Order]:
         return next(done, None)
 
     @property
+    def facts(self) -> list[WaterFact]:
+        """The shut-off's facts, and the latest one of the turn-ons since it was done."""
+        facts = list(_facts_in(self.shut_off.log))
+        if self.shut_off.status != "done":
+            return facts
+        if turn_on := self.ended_by:
+            return [*facts, WaterFact(kind="on", at=turn_on.log[-1].at)]
+        undone = (x.at for each in self.turn_ons for x in each.log if x.action == "reopen")
+        at = max((each for each in undone if each >= self.shut_off.log[-1].at), default=None)
+        return [*facts, WaterFact(kind="off", at=at)] if at else facts
+
+    @property
     def phase(self) -> OutagePhase:
-        status = self.shut_off.status
-        if status == "done":
-            return "restored" if self.ended_by else "off"
-        if status in ABANDONED:
-            return "cancelled"
-        if status == "postponed":
-            return "postponed"
-        return "requested" if status == "sent" else "confirmed"
+        return phase_of_order(self.facts, self.shut_off.status)
 
     @property
     def is_over(self) -> bool:
@@ -82,6 +91,20 @@ class CaseOutage[Row: Order]:
     def begins_before(self, turn_on: Order) -> bool:
         start, end = self.shut_off.starts_at, turn_on.starts_at
         return self.phase == "off" or start is None or end is None or start <= end
+
+
+def _facts_in(log: Sequence[OrderEntry]) -> Iterator[WaterFact]:
+    """Yield a shut-off order's facts. A backdated "Done" overrules what was logged meanwhile."""
+    status, window = "sent", None
+    for place, entry in enumerate(log):
+        at = min(each.at for each in log[place:])
+        if entry.status == "done" != status:
+            yield WaterFact(kind="off", at=at)
+        elif entry.status != status and (status == "done" or entry.status in _CALLED_OFF):
+            yield WaterFact(kind="undone", at=at)
+        if entry.status in _SCHEDULED and (status not in _SCHEDULED or entry.window != window):
+            yield WaterFact(kind="planned", at=at)
+        status, window = entry.status, entry.window
 
 
 class Water[Row: Order]:

@@ -31,8 +31,8 @@ def _reported(outage: CaseOutage[Any], site: Property | None) -> Outage:
     ends_at, end_confirmed = min(ends) if ends else (None, False)
     return Outage(
         order_id=order.id,
-        phase=outage.phase,
-        changed_at=outage.changed_at,
+        status=order.status,
+        facts=outage.facts,
         starts_at=starts_at,
         ends_at=ends_at,
         end_confirmed=end_confirmed,

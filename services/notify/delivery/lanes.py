@@ -13,7 +13,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.logging import logger, traced
 from services.chassis.messages import Actor
 from services.chassis.seal import unseal
-from services.chassis.wake import Drained
+from services.chassis.wake import Drained, wake
 from services.notify.delivery import links, paging
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages.catalogue import message
@@ -110,6 +110,8 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
         if isinstance(outcome, AccountFault):
             break
     is_drained = bool(mailed) and not deliveries.note_mails_sent(mailed, clock.now())
+    if is_drained and mailed[0].message == "public_notice_alert":
+        wake("alert_subscribers", 1)  # it queues the next batch only when this one has left
     if untried:
         with begin(ACTOR) as work:
             deliveries.release(work.session, untried)

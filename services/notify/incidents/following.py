@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from services.chassis.db.work import Work
 from services.notify.contract.events.incidents import IncidentWaterChanged
 from services.notify.contract.events.outages import OutageFactRecorded
@@ -28,7 +30,8 @@ def follow_outage(change: Change) -> None:
             log_water(LockedIncident.load(work, reference), outage, number)
     publish_fact(work, outage)
     if change.source != "order":
-        notify_order(work, outage, next(iter(references), ""))
+        since = change.state.since
+        notify_order(work, outage, next(iter(references), ""), since.at if since else None)
 
 
 def log_water(incident: LockedIncident, outage: Outage, order_number: str) -> None:
@@ -49,12 +52,12 @@ def log_water(incident: LockedIncident, outage: Outage, order_number: str) -> No
     incident.note("shut_off" if is_off else "turn_on", text, by="" if order_number else None)
 
 
-def notify_order(work: Work, outage: Outage, reference: str) -> None:
+def notify_order(work: Work, outage: Outage, reference: str, at: datetime | None = None) -> None:
     """Publish that the water of the outage's order is off or on, if it is."""
     if outage.order_id and outage.phase in ("off", "restored"):
         is_on, by = outage.phase == "restored", work.actor.name
         about = {"reference": reference or outage.order_id, "order_id": outage.order_id}
-        work.emit(IncidentWaterChanged(**about, is_on=is_on, by=by))
+        work.emit(IncidentWaterChanged(**about, is_on=is_on, by=by, at=at))
 
 
 def publish_fact(work: Work, outage: Outage) -> None:

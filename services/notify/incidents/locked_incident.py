@@ -134,11 +134,12 @@ class LockedIncident:
         text: str = "",
         *,
         by: str | None = None,
+        at: datetime | None = None,
         photo: IncidentPhoto | None = None,
     ) -> None:
         """Log an action (by default the actor's) and publish `IncidentChanged`."""
         work, row = self.work, self.row
-        name, at = work.actor.name if by is None else by, work.now
+        name, at = work.actor.name if by is None else by, at or work.now
         write_log(work, row.reference, what, by=name, at=at, text=text, photo=photo)
         changed = IncidentChanged(
             reference=row.reference, what=what, state=row.state, by=name, at=at

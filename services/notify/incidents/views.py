@@ -123,6 +123,11 @@ def whole_view(work: Work, incident: Incident) -> IncidentView:
         is_water_off=water.is_off(session, incident),
         is_reported_off=water.is_reported_off(session, incident),
         is_unannounced=bool(water.unannounced(work, incident)),
+        unlocated={
+            each.reference: place.address
+            for each, place in zip((incident, *parts), places, strict=True)
+            if place.address and not water.position_of(each)
+        },
         nearby_reports=[_joined(each) for each in _nearby(session, incident, places)],
         steps=open_steps(incident.state),
         next_step=next_step(incident.state),

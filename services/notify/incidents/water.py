@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from sqlalchemy.orm import Session
 
 from services.chassis.db.work import Work
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import incident_log, incidents
 from services.notify.outages import areas, store
 from services.notify.outages.model import Outage
 from services.notify.outages.recording import changing
 from services.notify.outages.rules import Fact
 from services.notify.public_notices import store as public_notices
 
-MAX_CIRCLES = 10
+RADIUS_METRES = 100
 MAX_NAME_LENGTH = 200
 
 
@@ -31,8 +31,12 @@ def outages_of(session: Session, incident: Incident) -> Sequence[Outage]:
     )
 
 
+def off(session: Session, incident: Incident) -> list[Outage]:
+    return [each for each in outages_of(session, incident) if each.phase == "off"]
+
+
 def is_off(session: Session, incident: Incident) -> bool:
-    return any(each.phase == "off" for each in outages_of(session, incident))
+    return bool(off(session, incident))
 
 
 def is_only_announced(session: Session, incident: Incident) -> bool:
@@ -57,32 +61,80 @@ def shut_off_at(session: Session, incident: Incident) -> datetime | None:
     return min((each.at for each in _shut_offs(session, incident)), default=None)
 
 
+def merged_at(session: Session, incident: Incident) -> datetime | None:
+    """Return when the incident last took part in a merge."""
+    log = incident_log.entries(session, [incident.reference])
+    return max((each.at for each in log if each.kind == "join"), default=None)
+
+
 def unannounced(work: Work, incident: Incident) -> list[Outage]:
-    """Return the outages that are off, unless a notice in effect says so of one of them."""
-    off = {x.id: x for x in outages_of(work.session, incident) if x.phase == "off"}
-    holding = public_notices.holding(work.session, incident.utility, work.now) if off else ()
-    is_announced = any(x.outage_id in off and x.kind != "closure_cancelled" for x in holding)
-    return [] if is_announced else list(off.values())
+    """Return the outages that are off without a notice, or else one whose area needs extending."""
+    session, own = work.session, off(work.session, incident)
+    holding = public_notices.holding(session, incident.utility, work.now) if own else ()
+    announced = {x.outage_id for x in holding if x.kind != "closure_cancelled"}
+    if lacking := [each for each in own if each.id not in announced]:
+        return lacking
+    return own[:1] if has_new_reports(session, incident) and unwarned(session, incident) else []
 
 
-def area_of(session: Session, outage: Outage, metres: int) -> list[areas.Ring]:
-    """Return a circle around each report of the outage's incidents that has a position."""
-    rows = (
-        x for each in incidents.with_outage(session, outage.id) for x in with_parts(session, each)
-    )
-    points = dict.fromkeys(
-        (x.report["place"].get("lat"), x.report["place"].get("lon")) for x in rows
-    )
-    return [ring for at in points for ring in areas.around(*at, metres)][:MAX_CIRCLES]
+def has_new_reports(session: Session, incident: Incident) -> bool:
+    """Return whether reports have been merged in since staff last published the area."""
+    merged = merged_at(session, with_parts(session, incident)[0])
+    states = (store.state_of(session, each.id) for each in off(session, incident) if merged)
+    seen = [x.reviewed_at or x.since.at for x in states if x.since]
+    return bool(merged and seen) and all(merged and each < merged for each in seen)
+
+
+def unwarned(session: Session, incident: Incident) -> list[Incident]:
+    """Return the reports that have no position, or are outside the area that was announced.
+
+    A firm's urgent order is left out, because its notice is drawn around the order.
+    """
+    states = (store.state_of(session, each.id) for each in outages_of(session, incident))
+    area = areas.area_of([ring for each in states if each.is_in_force for ring in each.shapes])
+    reports = (x for x in with_parts(session, incident) if not x.source.startswith("firm:"))
+    return [x for x in reports if not ((at := position_of(x)) and areas.covers(area, *at))]
+
+
+def position_of(report: Incident) -> tuple[float, float] | None:
+    """Return the latitude and longitude that the reporter gave, or else those of the address."""
+    for place in (report.report["place"], report.located or {}):
+        if areas.around(place.get("lat"), place.get("lon"), RADIUS_METRES):
+            return place["lat"], place["lon"]
+    return None
+
+
+def circles(reports: Iterable[Incident], metres: int = RADIUS_METRES) -> list[areas.Ring]:
+    """Return a circle around each report that has a position."""
+    points = dict.fromkeys(filter(None, map(position_of, reports)))
+    return [ring for at in points for ring in areas.around(*at, metres)]
+
+
+def surroundings(session: Session, incident: Incident) -> areas.Area | None:
+    """Return the area around the incident's reports; None unless they all have a position."""
+    reports = with_parts(session, incident)
+    return areas.area_of(circles(reports)) if all(map(position_of, reports)) else None
+
+
+def area_of(session: Session, outage: Outage, metres: int = RADIUS_METRES) -> list[areas.Ring]:
+    """Return the circles around the reports of the outage's incidents."""
+    own = incidents.with_outage(session, outage.id)
+    return circles((x for each in own for x in with_parts(session, each)), metres)
+
+
+def streets_of(session: Session, incident: Incident) -> list[str]:
+    """Return the streets of the incident's reports."""
+    addresses = (x.report["place"].get("address", "") for x in with_parts(session, incident))
+    return [each for each in dict.fromkeys(map(areas.street_of, addresses)) if each]
 
 
 def name_of(session: Session, outage: Outage) -> str:
-    """Return the affected streets of the outage's incident, or else its or the order's street."""
+    """Return the affected streets of the outage's incident, or else its reports' or the order's."""
     for each in incidents.with_outage(session, outage.id):
         whole = with_parts(session, each)[0]
-        streets = ", ".join(whole.facts.get("streets", "").splitlines())[:MAX_NAME_LENGTH]
-        street = areas.street_of(whole.report["place"].get("address", "")) or whole.reference
-        return streets or (outage.place if outage.order_id else street)
+        reported = [outage.place] if outage.order_id else streets_of(session, whole)
+        streets = whole.facts.get("streets", "").splitlines() or reported or [whole.reference]
+        return ", ".join(streets)[:MAX_NAME_LENGTH]
     return outage.place
 
 
@@ -92,7 +144,7 @@ def add_outage(work: Work, incident: Incident) -> Outage:
     return outage
 
 
-def record(work: Work, incident: Incident, *, is_on: bool) -> None:
+def record(work: Work, incident: Incident, *, is_on: bool, at: datetime | None = None) -> None:
     """Record a person's step for all of an incident's outages. The caller holds `store.lock`."""
     own = [x for x in outages_of(work.session, incident) if x.phase != "cancelled"]
     if is_on:
@@ -102,4 +154,4 @@ def record(work: Work, incident: Incident, *, is_on: bool) -> None:
         changed = [x for x in current or own or [add_outage(work, incident)] if x.phase != "off"]
     for outage in changed:
         with changing(work, outage, "incident", incident.reference) as change:
-            change.add_fact("on" if is_on else "off")
+            change.add_fact("on" if is_on else "off", at=at)

@@ -4,19 +4,20 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 import shapely
 from pydantic import ValidationError
 
 from services.chassis import geometry
-from services.notify.contract.types.public_notices import Corner
+from services.notify.contract.types.public_notices import MAX_CORNERS, Corner
 
 Ring = Sequence[Mapping[str, float]]
 type Area = shapely.geometry.base.BaseGeometry
 CORNERS = 12
-_SLIVER = 1e-10
-"""About half a square metre, in square degrees."""
+_TOLERANCE = 2e-6
+"""Twice the rounding of a corner: at most 22 cm."""
+_BETWEEN_NAMES = re.compile(r"\s*,\s*| og ")
 _AFTER_STREET = re.compile(r",|\d(?!\d?\. ?[a-zæøå])")
 """A comma, or a number that is not an ordinal as in "17. mai-gata" or "Haakon 7. gate"."""
 
@@ -40,14 +41,53 @@ def area_of(rings: Sequence[Ring]) -> Area:
     return shapely.union_all(shapely.make_valid(polygons))
 
 
+def rings_of(area: Area) -> list[Ring]:
+    """Return the polygons of an area, without the slivers that rounded corners leave."""
+    opened = area.buffer(-_TOLERANCE, join_style="mitre").buffer(_TOLERANCE, join_style="mitre")
+    return [
+        [{"lat": round(lat, 6), "lon": round(lon, 6)} for lon, lat in each.exterior.coords[:-1]]
+        for each in _simple_parts(opened)
+    ]
+
+
+def _simple_parts(area: Area) -> Iterable[shapely.Polygon]:
+    """Cut the polygons that a notice cannot hold: those with a hole or too many corners."""
+    for part in (each for each in shapely.get_parts(area) if each.area):
+        if part.interiors or len(part.exterior.coords) > MAX_CORNERS + 1:
+            west, south, east, north = part.bounds
+            cut = (part.interiors or [part.exterior])[0].centroid.x
+            for half in ((west, south, cut, north), (cut, south, east, north)):
+                yield from _simple_parts(part.intersection(shapely.box(*half)))
+        else:
+            yield part
+
+
+def prepared(area: Area) -> Area:
+    """Index the area's edges, which makes tests of many points fast."""
+    shapely.prepare(area)
+    return area
+
+
 def covers(area: Area, lat: float, lon: float) -> bool:
     """Return whether the point is in the area or on its edge."""
     return bool(shapely.intersects_xy(area, lon, lat))
 
 
-def encloses(outer: Sequence[Ring], inner: Sequence[Ring]) -> bool:
-    """Return whether `outer` leaves out nothing of `inner`."""
-    return bool(area_of(inner).difference(area_of(outer)).area < _SLIVER)
+def encloses(outer: Area, inner: Area) -> bool:
+    """Return whether `outer` leaves out no more of `inner` than slivers."""
+    return bool(inner.difference(outer).buffer(-_TOLERANCE).is_empty)
+
+
+def names_in(name: str) -> list[str]:
+    """Return the streets or places that an area's name lists."""
+    return [each for each in _BETWEEN_NAMES.split(name) if each]
+
+
+def name_without(name: str, others: Iterable[str]) -> str:
+    """Return an area's name without the places that `others` list, unless that leaves none."""
+    gone = {each.casefold() for other in others for each in names_in(other)}
+    kept = [each for each in names_in(name) if each.casefold() not in gone]
+    return ", ".join(kept) if 0 < len(kept) < len(names_in(name)) else name
 
 
 def street_of(place: str) -> str:

@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, Index, Text, text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from services.cases.contract.outages import OutagePhase
 from services.chassis.db.base import SortedId
 from services.notify.contract.types.public_notices import OutageKind
 from services.notify.directory.base import Base
@@ -29,7 +30,7 @@ class Outage(Base):
     place: Mapped[str] = mapped_column(default="")
     """The street of its order."""
     phase: Mapped[str] = mapped_column(default="")
-    """`rules.phase_of` after the latest change, stored so that lists can filter on it."""
+    """`phase_of` after the latest change, stored so that lists can filter on it."""
     is_tracked: Mapped[bool] = mapped_column(default=False)
     """Whether an order or an incident will record its end. Others end with their notice."""
     starts_at: Mapped[datetime | None]
@@ -41,9 +42,8 @@ class Outage(Base):
     """Whether staff chose to mail the notice to firms; automatic updates do the same."""
     order_id: Mapped[str | None] = mapped_column("of_order")
     revision: Mapped[int] = mapped_column(default=0)
-    order_phase: Mapped[str] = mapped_column(default="")
-    order_changed_at: Mapped[datetime | None]
-    """The case's revision, and the `phase` and `changed_at` that its shut-off last reported."""
+    order_phase: Mapped[OutagePhase] = mapped_column(Text, default="")
+    """The case's revision, and the phase that the order's own facts then led to."""
 
 
 class OutageFact(Base):

@@ -7,12 +7,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 
+from services.cases.contract.outages import phase_of
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.notify.outages import store
 from services.notify.outages.areas import Ring
 from services.notify.outages.model import Outage, OutageFact
-from services.notify.outages.rules import FactKind, Source, State, phase_of
+from services.notify.outages.rules import FactKind, Source, State
 
 Times = tuple[datetime | None, datetime | None]
 
@@ -52,7 +53,6 @@ class Change:
             shapes=list(shapes),
         )
         self.work.session.add(fact)
-        self.outage.phase = phase_of(self.state, self.outage.order_phase)
 
 
 FOLLOWERS: list[Callable[[Change], None]] = []
@@ -65,9 +65,9 @@ def changing(work: Work, outage: Outage, source: Source, source_id: str) -> Iter
     times = outage.starts_at, outage.ends_at
     change = Change(work, outage, source, source_id, outage.phase, times)
     yield change
-    state = change.state
-    outage.phase = phase_of(state, outage.order_phase)
-    if source == "incident" and outage.phase == "off" != change.was:
-        outage.starts_at = work.now
+    since = change.state.since
+    outage.phase = phase_of(since, outage.order_phase)
+    if since and source == "incident" and outage.phase == "off" != change.was:
+        outage.starts_at = since.at
     for follow in FOLLOWERS:
         follow(change)

@@ -1,4 +1,4 @@
-"""The one derivation of an outage's phase, as a whole and at an address."""
+"""What an outage's facts add up to: its phase, and the area in force."""
 
 from __future__ import annotations
 
@@ -8,10 +8,11 @@ from datetime import datetime
 from functools import cached_property
 from typing import Literal, NamedTuple
 
+from services.cases.contract.outages import PhaseKind, begins_phase
 from services.notify.outages import areas
 
-Phase = Literal["none", "planned", "off", "on", "undone"]
-FactKind = Literal["planned", "off", "on", "undone", "area"]
+Phase = Literal["none", PhaseKind]
+FactKind = Literal[PhaseKind, "area"]
 """For an advisory, `off` is its issue and `on` its lifting. `area` changes only the area."""
 Source = Literal["order", "incident", "notice"]
 
@@ -44,6 +45,8 @@ class State:
     """The fact that began the phase."""
     shapes: Sequence[areas.Ring] = ()
     ended: tuple[Ending, ...] = ()
+    reviewed_at: datetime | None = None
+    """When staff last published a notice for the whole area."""
 
     @property
     def is_in_force(self) -> bool:
@@ -55,7 +58,7 @@ class State:
         area = areas.area_of(self.shapes)
         for each in self.ended:
             area = area.difference(each.area)
-        return area
+        return areas.prepared(area)
 
     def ending_at(self, lat: float, lon: float) -> Fact | None:
         """Return the ending of a part that has this address."""
@@ -85,19 +88,13 @@ def replay(facts: Iterable[Fact]) -> State:
             state = replace(state, ended=ended).with_shapes(state.shapes)
         elif fact.part:
             state = replace(state, ended=tuple(x for x in state.ended if x.fact.part != fact.part))
-        elif fact.kind == "area" or fact.kind == state.phase:  # noqa: PLR1714 - mypy narrows only this form
+        elif fact.kind != "area" and begins_phase(fact, state.since):
+            is_continued = state.is_in_force and fact.kind in ("planned", "off")
+            ended = state.ended if is_continued else ()
+            state = replace(state, phase=fact.kind, since=fact, ended=ended)
             state = state.with_shapes(fact.shapes)
         else:
-            is_continued = state.is_in_force and fact.kind in ("planned", "off")
-            state = State(fact.kind, fact, state.shapes, state.ended if is_continued else ())
             state = state.with_shapes(fact.shapes)
+        if fact.source == "notice" and not fact.part:
+            state = replace(state, reviewed_at=fact.at)
     return state
-
-
-def phase_of(state: State, order_phase: str) -> str:
-    """Return the phase in the words of orders, which also tell why an outage has no time."""
-    if state.phase in ("off", "on"):
-        return "off" if state.phase == "off" else "restored"
-    if order_phase in ("requested", "postponed"):
-        return order_phase
-    return {"planned": "confirmed", "undone": "cancelled"}.get(state.phase, order_phase)

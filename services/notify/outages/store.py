@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Sequence
 
 from sqlalchemy import func, select
@@ -43,7 +44,15 @@ def tracked_off(session: Session, utility: str | None = None) -> Sequence[Outage
     return session.scalars(found.filter_by(utility=utility) if utility else found).all()
 
 
-def state_of(session: Session, outage_id: str | None) -> State:
+def facts_of(session: Session, outage_ids: Collection[str]) -> defaultdict[str, list[Fact]]:
+    """Return the facts of each outage, in the order in which they happened."""
     columns = (getattr(OutageFact, name) for name in Fact._fields)
-    facts = select(*columns).filter_by(outage_id=outage_id).order_by(OutageFact.at, OutageFact.id)
-    return replay(map(Fact._make, session.execute(facts)) if outage_id else ())
+    found = select(OutageFact.outage_id, *columns).where(OutageFact.outage_id.in_(outage_ids))
+    facts = defaultdict(list)
+    for outage_id, *fact in session.execute(found.order_by(OutageFact.at, OutageFact.id)):
+        facts[outage_id].append(Fact._make(fact))
+    return facts
+
+
+def state_of(session: Session, outage_id: str | None) -> State:
+    return replay(facts_of(session, [outage_id])[outage_id] if outage_id else ())

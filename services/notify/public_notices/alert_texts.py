@@ -11,13 +11,13 @@ from services.notify.delivery import links
 from services.notify.delivery.messages.catalogue import word
 from services.notify.public_notices.model import PublicNotice, Subscription
 from services.notify.public_notices.rules import RULES
-from services.notify.public_notices.situation import Situation, with_others
+from services.notify.public_notices.situation import Announced, Situation, with_others
 
 REMEMBERED = 50
 """The number of outages for which an address's last alert is stored."""
 UNKNOWN = "?"
 """The mark of an address whose last message was not sent, or was sent by an earlier release."""
-_LEFT = "left"
+LEFT = "left"
 """The mark of an address that is no longer in the area, and so gets nothing more."""
 
 
@@ -55,6 +55,12 @@ def of_notice(notice: PublicNotice) -> Alert:
     return Alert(notice.notice_id, title, notice.lead, notice.advice, notice.note, mark)
 
 
+def in_force(announced: Announced) -> Alert:
+    """Return the notice with the title of the area in force. A shorter title alone is no news."""
+    title = _corrected(announced.title) if announced.notice.correction else announced.title
+    return replace(of_notice(announced.notice), title=title)
+
+
 def for_recipient(situation: Situation, own: Sequence[Subscription]) -> Iterator[Alert]:
     """Yield what is new at a recipient's addresses, each text once, and mark it as sent.
 
@@ -77,10 +83,10 @@ def _for_address(situation: Situation, to: Subscription) -> Alert | None:
     notice, state = situation.notice, situation.state
     last, phase = to.last_sent.get(notice.outage_id or ""), state.phase_at(to.lat, to.lon)
     if phase in ("planned", "off") and not RULES[notice.kind].ends_matter:
-        alert = of_notice(notice)
+        alert = in_force(situation.own)
         here = [x for x in situation.others_named if x.state.phase_at(to.lat, to.lon) == "off"]
         alert = replace(alert, lead=with_others(notice, alert.lead, here))
-    elif last in (None, _LEFT):
+    elif last in (None, LEFT):
         return None
     else:
         alert = _with_what_remains(situation, to, _ending(situation, to))
@@ -93,10 +99,10 @@ def _ending(situation: Situation, to: Subscription) -> Alert:
         return of_notice(notice)
     if part := state.ending_at(to.lat, to.lon):
         ending = situation.work.session.get_one(PublicNotice, part.source_id)
-        return replace(of_notice(ending), mark=_LEFT)
+        return replace(of_notice(ending), mark=LEFT)
     title = _words(f"not_here.{RULES[notice.kind].outage}", address=to.address)
-    lead = _words("not_here.lead", area=notice.area)
-    return Alert(notice.notice_id, title, lead, dict.fromkeys(lead, ""), {}, _LEFT)
+    lead = _words("not_here.lead", area=situation.own.name)
+    return Alert(notice.notice_id, title, lead, dict.fromkeys(lead, ""), {}, LEFT)
 
 
 def _with_what_remains(situation: Situation, to: Subscription, ending: Alert) -> Alert:
@@ -109,7 +115,7 @@ def _with_what_remains(situation: Situation, to: Subscription, ending: Alert) ->
     other = same[0].notice
     start = _words("another_applies")
     lead: dict[str, str] = {each: f"{start[each]} {other.lead[each]}" for each in LANGUAGES}
-    return Alert(other.notice_id, other.title, lead, other.advice, other.note, ending.mark)
+    return Alert(other.notice_id, same[0].title, lead, other.advice, other.note, ending.mark)
 
 
 def _corrected(title: dict[str, str]) -> dict[str, str]:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
+from typing import Any, Literal
 
-from sqlalchemy import BigInteger, Double, Index, Text, text
+from sqlalchemy import BigInteger, Double, ForeignKey, Index, Text, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
 from services.notify.contract.types.public_notices import Extent, PublicNoticeKind
 from services.notify.directory.base import Base
+
+AlertChannel = Literal["sms", "email"]
 
 
 class PublicNotice(Base):
@@ -28,7 +30,6 @@ class PublicNotice(Base):
             "incident",
             postgresql_where=text("incident IS NOT NULL"),
         ),
-        Index("ix_public_notice_alert", "alert_at", postgresql_where=text("alert_at IS NOT NULL")),
     )
 
     notice_id: Mapped[SortedId] = mapped_column(primary_key=True)
@@ -68,14 +69,26 @@ class PublicNotice(Base):
     extent: Mapped[Extent | None] = mapped_column(Text)
     postponed: Mapped[bool] = mapped_column(default=False, server_default="false")
     """Whether a cancellation says that a new time will follow."""
-    alert_at: Mapped[datetime | None]
-    """When the next subscribers are due to be alerted; None when all have been."""
-    alerted_upto: Mapped[str | None]
-    """The id of the last subscription that was processed."""
 
     @property
     def is_partial(self) -> bool:
         return self.extent == "part"
+
+
+class AlertRun(Base):
+    """The alerting of a notice's subscribers on one channel. It is deleted when all have been."""
+
+    __tablename__ = "alert_run"
+
+    notice_id: Mapped[SortedId] = mapped_column(
+        ForeignKey("public_notice.notice_id", ondelete="CASCADE"), primary_key=True
+    )
+    channel: Mapped[AlertChannel] = mapped_column(Text, primary_key=True)
+    utility: Mapped[str]
+    due_at: Mapped[datetime]
+    after: Mapped[str] = mapped_column(default="")
+    """The id of the last subscription that was processed."""
+    batches: Mapped[int] = mapped_column(default=0)
 
 
 class Subscription(Base):

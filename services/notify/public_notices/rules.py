@@ -16,6 +16,8 @@ FINAL_NOTICE_SHOWN = timedelta(days=1)
 FURTHEST = timedelta(days=366)
 """How far ahead a notice's times may be. A later time is rejected as a mistyped year."""
 PLANNED: frozenset[PublicNoticeKind] = frozenset({"planned_closure", "changed_time"})
+URGENT: frozenset[PublicNoticeKind] = frozenset({"acute_closure", "boil_water", "flood"})
+"""The kinds that are sent first, and also at night."""
 _CLOSURES: frozenset[PublicNoticeKind] = frozenset({*PLANNED, "acute_closure"})
 
 

@@ -96,8 +96,7 @@ def holding(session: Session, utility: str, at: datetime) -> Sequence[PublicNoti
     return session.scalars(found.order_by(PublicNotice.notice_id)).all()
 
 
-def lock_to_alert(session: Session, at: datetime, first: Collection[str]) -> PublicNotice | None:
-    """Lock and return a notice whose subscribers are due an alert, preferring the kinds `first`."""
-    due = select(PublicNotice).where(PublicNotice.alert_at <= at)
-    ordered = due.order_by(PublicNotice.kind.not_in(first), PublicNotice.alert_at)
-    return session.scalar(ordered.limit(1).with_for_update(skip_locked=True))
+def draft_after(session: Session, notice_id: str) -> PublicNotice | None:
+    """Lock and return the newest draft that corrects a notice."""
+    found = select(PublicNotice).where(~_IS_PUBLIC).filter_by(follows=notice_id, correction=True)
+    return session.scalar(found.order_by(PublicNotice.notice_id.desc()).limit(1).with_for_update())

@@ -5,21 +5,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 from itertools import compress
+from typing import Any, NamedTuple
 
 import shapely
-from sqlalchemy import ColumnElement, delete, func, select, update
+from sqlalchemy import ColumnElement, delete, false, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash, same
 from services.notify.delivery.model.deliveries import Attempt, Delivery
-from services.notify.outages.areas import Area, Ring
-from services.notify.public_notices.alert_texts import UNKNOWN
-from services.notify.public_notices.model import PublicNotice, Subscription
+from services.notify.outages.areas import Area
+from services.notify.public_notices.alert_texts import LEFT, UNKNOWN
+from services.notify.public_notices.model import AlertChannel, AlertRun, PublicNotice, Subscription
 
 ALERT, CODE, LINK = "public_notice_alert", "public_notice_code", "public_notice_link"
 """The keys of the messages to subscribers."""
 _KEY_LENGTH, _PROOF_LENGTH = 16, 12
 """Hexadecimal digits. The token is short because every SMS carries it."""
+_BY_SMS = Subscription.mobile != ""
 
 
 def key_of(utility: str, recipient: str) -> str:
@@ -56,53 +58,67 @@ def confirmed(session: Session, key: str) -> list[Subscription]:
     return [each for each in lock_all(session, key) if each.confirmed_at]
 
 
-def count_in(session: Session, utility: str, area: Area) -> int:
+def count_in(session: Session, utility: str, area: Area) -> dict[AlertChannel, int]:
     """Count the recipients who have a confirmed address in the area."""
+    rows = _inside(session, utility, area, Subscription.recipient_key, _BY_SMS)
+    recipients = {key: by_sms for key, by_sms, *_ in rows}
+    texts = sum(recipients.values())
+    return {"sms": texts, "email": len(recipients) - texts}
+
+
+def _inside(session: Session, utility: str, area: Area, *columns: Any) -> list[Any]:
+    found = select(*columns, Subscription.lon, Subscription.lat)
+    rows = session.execute(found.where(*_confirmed_at(utility), _in_box(area))).all()
+    return list(compress(rows, _are_in(area, rows)))
+
+
+def _are_in(area: Area, rows: Sequence[Any]) -> list[bool]:
+    """Test rows that end with a longitude and a latitude."""
+    return list(shapely.intersects_xy(area, [x[-2] for x in rows], [x[-1] for x in rows]))
+
+
+def _confirmed_at(utility: str) -> list[ColumnElement[bool]]:
+    return [Subscription.utility == utility, Subscription.confirmed_at.is_not(None)]
+
+
+def _in_box(area: Area) -> ColumnElement[bool]:
     if area.is_empty:
-        return 0
-    columns = Subscription.recipient_key, Subscription.lon, Subscription.lat
-    rows = session.execute(select(*columns).where(*_in_box(utility, *area.bounds))).all()
-    inside = shapely.intersects_xy(area, [x.lon for x in rows], [x.lat for x in rows])
-    return len({row.recipient_key for row in compress(rows, inside)})
+        return false()
+    west, south, east, north = area.bounds
+    return Subscription.lat.between(south, north) & Subscription.lon.between(west, east)
 
 
-def _in_box(
-    utility: str, west: float, south: float, east: float, north: float
-) -> list[ColumnElement[bool]]:
-    return [
-        Subscription.utility == utility,
-        Subscription.confirmed_at.is_not(None),
-        Subscription.lat.between(south, north),
-        Subscription.lon.between(west, east),
-    ]
+class Candidate(NamedTuple):
+    """A subscription that a notice may have news for."""
+
+    subscription_id: str
+    recipient_key: str
+    last_sent: str | None
+    is_inside: bool
 
 
-def near(
-    session: Session, utility: str, rings: Sequence[Ring], after: str, limit: int
-) -> Sequence[Subscription]:
-    """Return the next confirmed subscriptions in the polygons' bounding box, in order of id.
-
-    The rows are locked, so that no message is queued for a recipient who is leaving.
-    """
-    if not rings:
-        return []
-    lats, lons = ([at[axis] for ring in rings for at in ring] for axis in ("lat", "lon"))
-    box = _in_box(utility, min(lons), min(lats), max(lons), max(lats))
-    found = select(Subscription).where(*box, Subscription.subscription_id > after)
-    batch = found.order_by(Subscription.subscription_id).limit(limit)
-    return session.scalars(batch.with_for_update()).all()
-
-
-def count_queued_alerts(session: Session, since: datetime) -> int:
-    """Count the alerts that were queued after `since` and have not been attempted."""
-    queued = select(func.count()).where(
-        Delivery.urgency == "ordinary",
-        Delivery.execute_after.is_not(None),
-        Delivery.message == ALERT,
-        Delivery.attempts == 0,
-        Delivery.created_at > since,
+def list_candidates(
+    session: Session, run: AlertRun, outage_id: str, area: Area, limit: int
+) -> list[Candidate]:
+    """List a run's next subscriptions that are near the area, or were alerted of the outage."""
+    mark = Subscription.last_sent[outage_id].astext
+    columns = Subscription.subscription_id, Subscription.recipient_key, mark
+    found = select(*columns, Subscription.lon, Subscription.lat).where(
+        *_confirmed_at(run.utility),
+        _BY_SMS if run.channel == "sms" else ~_BY_SMS,
+        _in_box(area) | (mark != LEFT),
+        Subscription.subscription_id > run.after,
     )
-    return session.scalar(queued) or 0
+    rows = session.execute(found.order_by(Subscription.subscription_id).limit(limit)).all()
+    return [Candidate(*row[:3], x) for row, x in zip(rows, _are_in(area, rows), strict=True)]
+
+
+def leave(session: Session, notice: PublicNotice, area: Area) -> None:
+    """Send nothing more about the notice's outage to the addresses in an area that it has left."""
+    ids = [row[0] for row in _inside(session, notice.utility, area, Subscription.subscription_id)]
+    for each in session.scalars(select(Subscription).where(Subscription.subscription_id.in_(ids))):
+        if notice.outage_id in each.last_sent:
+            each.last_sent = {**each.last_sent, notice.outage_id: LEFT}
 
 
 def expire_alerts(session: Session, notice: PublicNotice, replaced: str, at: datetime) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from services.chassis.db.work import Work
-from services.notify.public_notices import alerts, approval, store, subscribers
+from services.notify.public_notices import alerts, approval, pacing, store, subscribers
 from services.notify.public_notices.rules import RULES
 
 UNCONFIRMED_RETENTION = timedelta(days=1)
@@ -19,13 +19,11 @@ def call_about_notices(work: Work) -> int:
 
 
 def alert_subscribers(work: Work) -> int:
-    """Process one batch of one notice's subscribers, unless earlier alerts are still queued."""
-    notice = store.lock_to_alert(work.session, work.now, alerts.URGENT)
-    since = work.now - alerts.STUCK_AFTER
-    if notice is None or subscribers.count_queued_alerts(work.session, since) > alerts.MAX_QUEUED:
-        return 0
-    alerts.send_some(work, notice)
-    return 1
+    """Process a batch of subscribers on each channel whose earlier alerts have nearly left."""
+    runs = [run for channel in pacing.AT_ONCE if (run := pacing.lock_next(work, channel))]
+    for run in runs:
+        alerts.send_some(work, run)
+    return len(runs)
 
 
 def purge_unconfirmed_subscriptions(work: Work) -> int:

@@ -26,12 +26,12 @@ def write(
     starts_at: datetime | None,
     ends_at: datetime | None,
     *,
-    called_off: datetime | None = None,
+    planned_start: datetime | None = None,
     postponed: bool = False,
 ) -> Words:
     """Generate a notice's text, excluding the author's own note.
 
-    The lead also names the start of a shut-off that is `called_off`. `postponed` words a
+    The lead also names the `planned_start` that is cancelled or moved. `postponed` words a
     cancellation as one that a new time will follow.
     """
     values = {
@@ -49,9 +49,9 @@ def write(
         return {each: word(key, each, **values[each]).strip() for each in LANGUAGES}
 
     lead = say("lead")
-    for each in LANGUAGES:
-        if called_off:
-            lead[each] += " " + word("public_notice.concerns", each, starts=_when(called_off, each))
+    key = {"closure_cancelled": "concerns", "changed_time": "moved_from"}.get(kind)
+    for each in LANGUAGES if key and planned_start not in (None, starts_at) else ():
+        lead[each] += " " + word(f"public_notice.{key}", each, starts=_when(planned_start, each))
     return Words(title=say("title"), lead=lead, advice=say("advice"))
 
 

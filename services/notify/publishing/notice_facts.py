@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import FieldError, InvalidRequest, Question
 from services.notify.contract.errors import PublicNoticeOvertaken
 from services.notify.contract.subscription_errors import ShutOffNotConfirmed
 from services.notify.contract.types.public_notices import Extent
@@ -15,6 +15,7 @@ from services.notify.outages.model import Outage
 from services.notify.outages.recording import changing
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES
+from services.notify.public_notices.situation import Announced
 from services.notify.publishing.shut_offs import SCHEDULED, current_notice
 
 
@@ -22,24 +23,48 @@ def set_extent(
     work: Work, draft: PublicNotice, before: PublicNotice, extent: Extent | None
 ) -> None:
     """Decide whether an ending is for the whole area. Raises InvalidRequest for an unclear part."""
+    shown = Announced(before, outages.state_of(work.session, before.outage_id))
+    drawn, state = areas.area_of(draft.shapes), shown.state
     if not RULES[draft.kind].ends_matter:
         draft.extent = extent if extent == "whole" else None
+        _restore_ended_parts(draft, drawn, shown)
         return
-    state = outages.state_of(work.session, before.outage_id)
-    shapes = state.shapes
-    is_smaller = bool(draft.shapes and shapes) and not areas.encloses(draft.shapes, shapes)
+    is_smaller = bool(draft.shapes and state.shapes) and not areas.encloses(drawn, state.area)
     if draft.correction and is_smaller:
         raise InvalidRequest(errors=[FieldError(field="shapes", code="ended_everywhere")])
     draft.extent = "whole" if draft.correction else extent or ("part" if is_smaller else "whole")
-    is_part = is_smaller and areas.area_of(draft.shapes).intersection(state.area).area > 0
-    if draft.extent == "part" and shapes and not is_part:
+    is_part = is_smaller and areas.rings_of(drawn.intersection(state.area))
+    is_renamed = draft.area not in (before.area, shown.name)
+    if draft.extent == "part" and state.shapes and not is_part:
         raise InvalidRequest(errors=[FieldError(field="shapes", code="draw_the_part")])
-    if draft.extent == "part" and draft.area == before.area:
+    if draft.extent == "part" and not is_renamed:
         raise InvalidRequest(errors=[FieldError(field="area", code="name_the_part")])
     if extent == "whole" and is_smaller:
         raise InvalidRequest(errors=[FieldError(field="extent", code="drawn_as_part")])
-    if extent == "whole" and not draft.correction:
-        draft.area, draft.shapes = before.area, list(shapes)
+    if draft.extent == "whole" and not draft.correction:
+        error = FieldError(field="", code="ends_whole_area", facts={"area": shown.name})
+        work.checks.ask(Question("ends_whole_area", is_renamed and draft.area, error))
+        draft.area, draft.shapes = before.area, list(state.shapes)
+
+
+def _restore_ended_parts(draft: PublicNotice, drawn: areas.Area, shown: Announced) -> None:
+    """Give the whole name and area to a draft that retains the area in force, or undoes endings.
+
+    Staff see only the area in force, but the parts that have ended belong to the outage.
+    """
+    state = shown.state
+    is_same = areas.encloses(drawn, state.area) and areas.encloses(state.area, drawn)
+    if not state.ended:
+        return
+    if is_same or not draft.shapes:
+        draft.shapes = list(state.shapes)
+    elif draft.extent == "whole":
+        ended = (each.area.difference(drawn) for each in state.ended)
+        draft.shapes = [*draft.shapes, *(ring for each in ended for ring in areas.rings_of(each))]
+    else:
+        return
+    if draft.area == shown.name:
+        draft.area = shown.notice.area
 
 
 def outage_of(work: Work, draft: PublicNotice) -> Outage:

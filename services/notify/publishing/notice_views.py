@@ -12,7 +12,7 @@ from services.notify.outages.model import Outage
 from services.notify.public_notices import alerts, approval
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES, follow_ups
-from services.notify.public_notices.situation import Situation
+from services.notify.public_notices.situation import Board, Situation
 
 
 def notice_view(
@@ -22,36 +22,45 @@ def notice_view(
     writer: Actor | None,
     *,
     may_release: Sequence[Colleague] = (),
-    subscribers: int | None = None,
+    counts_subscribers: bool = False,
+    board: Board | None = None,
 ) -> PublicNoticeView:
     """Return the view of a notice, with the staff-only fields if `writer` is given."""
-    situation, is_current = Situation(work, notice), holds or notice.published_at is None
+    situation, is_current = Situation(work, notice, board), holds or notice.published_at is None
+    shown = situation.own if is_current else None
+    desk = _editor_view(situation, writer, may_release) if writer else None
+    if desk and counts_subscribers:
+        recipients = alerts.count(situation)
+        minutes = alerts.minutes_to_send(situation, recipients)
+        reach = {"subscribers": sum(recipients.values()), "minutes_to_send": minutes}
+        desk = desk.model_copy(update=reach)
     return PublicNoticeView(
         notice_id=notice.notice_id,
         matter=notice.matter,
         kind=notice.kind,
         correction=notice.correction,
-        area=notice.area,
-        shapes=notice.shapes,
+        area=shown.name if shown else notice.area,
+        shapes=shown.shapes if shown else notice.shapes,
         starts_at=notice.starts_at,
         ends_at=notice.ends_at,
-        title=notice.title,
+        title=shown.title if shown else notice.title,
         lead=situation.lead if is_current else notice.lead,
         note=notice.note,
         advice=notice.advice,
         published_at=notice.published_at,
         holds=holds,
         is_partial=notice.is_partial,
-        desk=_editor_view(situation, writer, may_release, subscribers) if writer else None,
+        desk=desk,
     )
 
 
 def _editor_view(
-    situation: Situation, writer: Actor, may_release: Sequence[Colleague], subscribers: int | None
+    situation: Situation, writer: Actor, may_release: Sequence[Colleague]
 ) -> NoticeDesk:
     work, notice = situation.work, situation.notice
     is_draft = notice.published_at is None
     outage = work.session.get(Outage, notice.outage_id) if notice.outage_id else None
+    before = work.session.get(PublicNotice, notice.follows) if is_draft and notice.follows else None
     is_last = notice.published_at is not None and notice.followed_at is None
     return NoticeDesk(
         revision=notice.revision,
@@ -64,8 +73,8 @@ def _editor_view(
         follow_ups=follow_ups(notice.kind) if is_last else [],
         may_release=list(may_release),
         order_id=notice.order_id,
-        subscribers=subscribers,
-        sms=alerts.preview(work, notice) if is_draft else "",
+        is_overtaken=bool(before and before.followed_at),
+        sms=alerts.preview(situation) if is_draft else "",
         may_release_alone=is_draft and approval.decides_alone(work.session, notice.utility),
         to_firms=outage.to_firms if outage and notice.follows else True,
         ended_parts=[each.fact.part for each in situation.state.ended] if is_last else [],

@@ -9,10 +9,7 @@ from services.chassis.db.work import Work
 from services.notify.incidents import water
 from services.notify.outages import areas, store
 from services.notify.outages.recording import Change, changing
-from services.notify.outages.rules import FactKind
 from services.notify.publishing.shut_offs import SCHEDULED, draft_if_needed
-
-_WATER: dict[str, FactKind] = {"off": "off", "restored": "on"}
 
 
 def follow_order(work: Work, event: orders.OrderEvent) -> None:
@@ -37,27 +34,17 @@ def follow_order(work: Work, event: orders.OrderEvent) -> None:
 
 
 def _record(change: Change, order: orders.Outage, at: datetime) -> None:
-    outage, state = change.outage, change.state
-    before, outage.order_phase = outage.order_phase, order.phase
-    is_water_changed = _WATER.get(before) != _WATER.get(order.phase) or (
-        order.changed_at != outage.order_changed_at
-    )
-    outage.order_changed_at = order.changed_at
-    # Undoing the order does not turn on water that staff have recorded as off elsewhere.
-    is_others = state.phase == "off" and state.since and state.since.source != "order"
-    if is_water_changed and (order.phase in _WATER or not is_others):
-        change.add_fact(_WATER.get(order.phase, "undone"), at=order.changed_at or at)
-    phase = change.state.phase
-    is_new_plan = (
-        before != "confirmed" or order.starts_at != outage.starts_at or phase != state.phase
-    )
-    if order.phase == "confirmed" and phase in ("none", "undone") and is_new_plan:
-        change.add_fact("planned", at=at)
-    elif order.phase in ("postponed", "cancelled") and phase == "planned":
-        change.add_fact("undone", at=at)
+    """Store the order's new facts, and its times."""
+    outage = change.outage
+    outage.order_phase = order.phase
+    stored = store.facts_of(change.work.session, [outage.id])[outage.id]
+    known = {(each.kind, each.at) for each in stored if each.source == "order"}
+    for fact in order.facts:
+        if (fact.kind, fact.at) not in known:
+            change.add_fact(fact.kind, at=fact.at or at)
     if order.phase in SCHEDULED:
         is_moved = order.starts_at != outage.starts_at
-        if order.phase == "off" or phase != "off":
+        if order.phase == "off" or change.state.phase != "off":
             outage.starts_at = order.starts_at
         if order.end_confirmed:
             outage.ends_at = order.ends_at

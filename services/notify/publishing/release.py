@@ -65,16 +65,17 @@ def _repeated(work: Work, notice: PublicNotice, ending: PublicNotice) -> PublicN
 def write_text(work: Work, notice: PublicNotice) -> None:
     """Generate a draft's text from its kind, area and times. The revision voids an open preview.
 
-    A cancellation names the shut-off's start. A new time for water that is off says that it is off.
+    A cancellation or a new time names the start that was announced. A new time for water that is
+    off says that it is off.
     """
     start = None
-    if notice.kind == "closure_cancelled":
+    if notice.kind in ("closure_cancelled", "changed_time"):
         earlier = store.published_of(work.session, notice.utility, notice.matter, work.now)
         start = next((each.starts_at for each, _ in earlier if each.kind in PLANNED), None)
     is_off = outages.state_of(work.session, notice.outage_id).phase == "off"
     kind = "acute_closure" if notice.kind == "changed_time" and is_off else notice.kind
     content = kind, notice.area, notice.starts_at, notice.ends_at
-    words = write(*content, called_off=start, postponed=bool(notice.postponed))
+    words = write(*content, planned_start=start, postponed=bool(notice.postponed))
     notice.title, notice.lead, notice.advice = words.title, words.lead, words.advice
     notice.revision, notice.written_at = notice.revision + 1, work.now
 

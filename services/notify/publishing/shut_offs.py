@@ -66,7 +66,7 @@ def _is_withdrawn(notice: PublicNotice) -> bool:
 
 def add_draft(work: Work, outage: Outage, area: str, shapes: Sequence[Ring]) -> PublicNotice:
     notice_id = outage.matter = new_id()
-    draft = _new_notice(work, outage, notice_id, area)
+    draft = new_notice(work, outage, notice_id, area)
     draft.incident = min((x.reference for x in with_outage(work.session, outage.id)), default=None)
     draft.shapes = list(shapes)
     _write(work, draft, _first_kind(outage), _times(work, outage, draft, (None, None)))
@@ -105,7 +105,7 @@ def _follow_up(change: Change, latest: PublicNotice) -> None:
     elif outage.phase == "requested":
         return
     elif is_new_shut_off:
-        kind, times = "acute_closure", (work.now, None)
+        kind, times = "acute_closure", (outage.starts_at, None)
     else:
         times = _times(work, outage, ongoing, applied)
         planned = next((each for each in published if each.kind in PLANNED), None)
@@ -118,7 +118,7 @@ def _follow_up(change: Change, latest: PublicNotice) -> None:
         end = times[1] or (ongoing.ends_at if kind == "acute_closure" else None)
         if is_same or (end and end <= work.now and was not in {"off", "restored"}):
             return
-    notice = _new_notice(work, outage, new_id(), latest.area)
+    notice = new_notice(work, outage, new_id(), latest.area)
     notice.follows, notice.shapes, notice.incident = (
         latest.notice_id,
         latest.shapes,
@@ -163,7 +163,7 @@ def _same_day(one: datetime | None, other: datetime | None) -> bool:
     return bool(one and other and one.astimezone(OSLO).date() == other.astimezone(OSLO).date())
 
 
-def _new_notice(work: Work, outage: Outage, notice_id: str, area: str) -> PublicNotice:
+def new_notice(work: Work, outage: Outage, notice_id: str, area: str) -> PublicNotice:
     """Return a notice without text. Its empty `writer_id` means that no person has edited it."""
     return PublicNotice(
         notice_id=notice_id,

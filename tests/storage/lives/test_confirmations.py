@@ -32,10 +32,12 @@ from services.cases.contract.types.orders import WantedTime
 from services.documents.contract.operations import RedactDocument, ShieldDocument
 from services.identity.contract.operations.staff import ChangeStaffRoles
 from services.identity.contract.operations.utilities import DescribeUtility
+from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.public_notices import (
     PublishPublicNotice,
     WritePublicNotice,
 )
+from services.notify.contract.operations.reporting import WriteDownReport
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.other_cases import PLACE, TO, days
 from tests.storage.lives.project import REVERSAL
@@ -269,6 +271,35 @@ def already_announced(life):
         yield PublishPublicNotice(notice_id=draft.notice_id, version_token=draft.desk.version_token)
 
 
+def ends_whole_area(life):
+    first = life.call("staff", WritePublicNotice(kind="acute_closure", area="Havna"))
+    publish(life, first)
+    for area in ("Kaia", "Bryggen"):
+        yield WritePublicNotice(kind="water_back", area=area, follows=first.notice_id)
+
+
+def about_reports(life, **place):
+    incident = ""
+    for _ in range(2):
+        report = WriteDownReport(
+            place={"address": "Havna", **place}, description="Hull", severity=2
+        )
+        reference = life.call("staff", report).reference
+        if incident:
+            life.call("staff", JoinIncidents(reference=reference, into=incident))
+        incident = incident or reference
+        notice = WritePublicNotice(kind="acute_closure", area="Havna", incident=incident)
+        yield PublishPublicNotice(notice_id=life.call("staff", notice).notice_id)
+
+
+def reports_without_position(life):
+    return about_reports(life)
+
+
+def reports_outside(life):
+    return about_reports(life, lat=60.39, lon=5.32)
+
+
 def items_withheld(life):
     text = "Eieren ligger på sykehus til våren"
     life.do("a", SendMessage(**life.on, kind="notice", text=text))
@@ -353,6 +384,7 @@ QUESTIONS = [
     *(unread_message, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
     *(not_in_order, water_stays_off, who_turns_on, document_not_sent, dispensation_open),
     *(meter_in_doubt, meter_answer, meter_job_repeated, already_announced, items_withheld),
+    *(ends_whole_area, reports_without_position, reports_outside),
 ]
 
 

@@ -3,265 +3,21 @@
 from __future__ import annotations
 
 import os
-from dataclasses import dataclass, field
 from datetime import timedelta
 
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations import orders
-from services.cases.contract.operations.rules import SetRules
-from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.chassis import clock
 from services.notify.contract.operations import public_notices as notices
 from services.notify.contract.operations.handling import RecordStep
 from services.notify.contract.operations.incidents import GetIncident
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
-from services.notify.contract.operations.reporting import WriteDownReport
-from services.notify.contract.operations.subscriptions import SubscribeToAddress
+from services.notify.contract.operations.reporting import FollowReport, WriteDownReport
+from services.notify.contract.types.public_notices import Corner
+from tests.storage.lives.night import HOUSES, Disruption, Night, near, position, squares
 from tests.storage.lives.town import UTILITY
-from tests.support import seeded
-
-HOUSES = range(4)
-CLAIMS = {  # what the start of a message's title says of the address
-    "Vannet er stengt": ("closure", True),
-    "Vannet er tilbake": ("closure", False),
-    "Stengingen": ("closure", False),
-    "Kok vannet": ("advisory", True),
-    "Vannet er trygt igjen": ("advisory", False),
-    "Kokevarselet gjelder ikke": ("advisory", False),
-}
-KINDS = {
-    "closure": ("acute_closure", "water_back"),
-    "advisory": ("boil_water", "boil_water_lifted"),
-}
-
-
-def position(house):
-    return {"lat": 60.39 + house / 100, "lon": 5.32}
-
-
-def squares(houses):
-    corners = ((-1, -1), (-1, 1), (1, 1), (1, -1))
-    return [
-        [{"lat": at["lat"] + y / 1000, "lon": at["lon"] + x / 1000} for y, x in corners]
-        for at in map(position, sorted(houses))
-    ]
-
-
-@dataclass
-class Disruption:
-    """What has really happened, and the ids by which staff act on it."""
-
-    kind: str
-    name: str
-    houses: set
-    ended: set = field(default_factory=set)
-    is_on: bool = False
-    matter: str = ""
-    incident: str = ""
-    shut_off: str = ""
-    turn_on: str = ""
-
-    @property
-    def affected(self):
-        return set() if self.is_on else self.houses - self.ended
-
-
-class Night:
-    def __init__(self, life, monkeypatch):
-        self.life, self.portal, self.dice = life, life.town.portal, seeded.generator()
-        self.all, self.last, self.is_late, self.parts = [], {}, False, 0
-        deliver = self.portal.deliver
-        monkeypatch.setattr(
-            self.portal, "deliver", lambda x: None if self.is_late and x == "cases" else deliver(x)
-        )
-        self.call(SetRules(decide_alone=["SAN"]))
-        for house in HOUSES:
-            own = {"address": f"Hus {house}", "mobile": f"9990005{house}", **position(house)}
-            self.portal.call(SubscribeToAddress(utility=UTILITY, **own))
-        self.portal.sql("notify", "UPDATE address_subscription SET confirmed_at = asked_at")
-
-    def call(self, request):
-        return self.life.call("staff", request)
-
-    def some(self, houses, most):
-        return set(self.dice.sample(sorted(houses), self.dice.randint(1, most)))
-
-    def publish(self, it, kind, houses, **more):
-        content = {"kind": kind, "area": it.name, "shapes": squares(houses)} | more
-        draft = self.call(notices.WritePublicNotice(**content))
-        on = {"notice_id": draft.notice_id, "version_token": draft.desk.version_token}
-        self.call(notices.PublishPublicNotice(**on, alone_because="Ingen svarer"))
-        it.matter = it.matter or draft.notice_id
-
-    def follow(self, it, kind, houses, **more):
-        latest = self.call(notices.GetPublicNotice(utility=UTILITY, notice_id=it.matter)).items[0]
-        if more.get("correction") and latest.kind == "changed_time":  # its kind must remain
-            kind, end = latest.kind, clock.now() + timedelta(hours=1)
-            more |= {"starts_at": latest.starts_at, "ends_at": end}
-        self.publish(it, kind, houses, follows=latest.notice_id, **more)
-
-    def order(self, it, kind, **more):
-        more |= {"place": it.name, "details": {"description": "Brudd", "on_site": "Ola"}}
-        request = RegisterUrgentOrder(orgnr=self.life.case.firm.orgnr, kind=kind, **more)
-        return self.call(request).order_id
-
-    def report(self, it):
-        place = {"address": it.name, **position(min(it.houses))}
-        request = WriteDownReport(place=place, description="Brudd", severity=2)
-        it.incident = self.call(request).reference
-
-    def step(self, it, step):
-        self.call(RecordStep(reference=it.incident, step=step))
-
-    # What can happen. Each action first changes the model.
-
-    def begin(self):
-        source = self.dice.choice(["advisory", "notice", "incident", "order", "both"])
-        name = f"{'ABCDEFGHIJKLMNOPQRSTUVWXYZ'[len(self.all)]}-feltet"
-        kind = "advisory" if source == "advisory" else "closure"
-        self.all.append(it := Disruption(kind, name, self.some(HOUSES, 4)))
-        draft = {}
-        if source in ("incident", "both"):
-            self.report(it)
-        if source in ("order", "both"):
-            it.shut_off = self.order(it, "shut_off", incident=it.incident)
-            self.call(orders.CompleteOrder(order_id=it.shut_off))
-            [found] = self.call(notices.GetOrderNotice(order_id=it.shut_off)).items
-            draft = {"notice_id": found.notice_id}
-        elif it.incident:
-            self.step(it, "shut_off")
-            found = self.call(notices.DraftIncidentNotice(reference=it.incident))
-            draft = {"notice_id": found.notice_id}
-        self.publish(it, KINDS[kind][0], it.houses, **draft)
-
-    def end_part(self, it):
-        part, self.parts = self.some(it.affected, len(it.affected) - 1), self.parts + 1
-        it.ended |= part
-        overshoot = self.some(HOUSES, 2) - it.houses
-        self.follow(
-            it, KINDS[it.kind][1], part | overshoot, area=f"Del {self.parts}", extent="part"
-        )
-
-    def correct(self, it):
-        it.houses = self.some(HOUSES, 4)
-        it.ended &= it.houses
-        self.follow(it, KINDS[it.kind][0], it.houses, correction=True)
-
-    def undo_parts(self, it):
-        it.ended = set()
-        self.follow(it, KINDS[it.kind][0], it.houses, correction=True, extent="whole")
-
-    def estimate_an_end_that_passes(self, it):
-        times = {"starts_at": clock.now(), "ends_at": clock.now() + timedelta(seconds=20)}
-        self.follow(it, "changed_time", it.houses, **times)
-        self.portal.set_clock(times["ends_at"])
-
-    def end_by_notice(self, it):
-        it.is_on = True
-        self.follow(it, KINDS[it.kind][1], it.houses)
-        if len(it.houses) > 1:  # the ending cannot be corrected to a part
-            with pytest.raises(RemoteRefusal, match="InvalidRequest"):
-                self.follow(it, KINDS[it.kind][1], {min(it.houses)}, correction=True)
-
-    def end_by_step(self, it):
-        it.is_on = True
-        self.step(it, "turn_on")
-
-    def end_by_order(self, it):
-        it.is_on = True
-        it.turn_on = it.turn_on or self.order(it, "turn_on", shut_off_id=it.shut_off)
-        self.call(orders.CompleteOrder(order_id=it.turn_on))
-
-    def undo_turn_on(self, it):
-        it.is_on, it.ended = False, set()
-        self.call(orders.ReopenOrder(order_id=it.turn_on))
-
-    def undo_shut_off(self, it):
-        it.is_on = True
-        self.call(orders.ReopenOrder(order_id=it.shut_off))
-        it.shut_off = it.incident = ""
-
-    def shut_off_again(self, it):
-        it.is_on, it.ended = False, set()
-        self.step(it, "shut_off")
-
-    def turn_on_and_off_before_the_crews_report_arrives(self, it):
-        self.is_late = True
-        self.end_by_order(it)
-        self.end_by_step(it)
-        self.shut_off_again(it)
-        self.is_late = False
-        self.portal.deliver("cases")
-        it.shut_off = it.turn_on = ""
-
-    def actions(self, it):
-        if it.is_on:
-            return [self.shut_off_again] * bool(it.incident and not it.shut_off) + [
-                self.undo_turn_on
-            ] * bool(it.turn_on)
-        return [
-            *(self.correct, self.end_by_notice),
-            *[self.end_part] * 3 * (len(it.affected) > 1),
-            *[self.undo_parts] * bool(it.ended),
-            *[self.end_by_step, self.estimate_an_end_that_passes] * bool(it.incident),
-            *[self.end_by_order] * 2 * bool(it.shut_off),
-            *[self.undo_shut_off] * bool(it.shut_off and not it.turn_on),
-            *[self.turn_on_and_off_before_the_crews_report_arrives]
-            * bool(it.shut_off and it.incident),
-        ]
-
-    def play(self):
-        choices = [(action, it) for it in self.all for action in self.actions(it)]
-        if not choices or self.dice.random() < 0.2:
-            return self.begin()
-        action, it = self.dice.choice(choices)
-        print(action.__name__, it)  # noqa: T201 - shown when the test fails
-        return action(it)
-
-    def check_pages(self):
-        names = {each.name for each in self.all if not each.is_on}
-        assert {each.area for each in self.call(notices.ListOutages()).items} == names
-        for path, who in [("/", "public"), ("/gjelder-na", "staff"), ("/hendelser", "staff")]:
-            shown = self.life.town.shown(path, who)
-            titles = ("Vannet er stengt", "Kok vannet", "Stengt vann", "Kokevarsel")
-            listed = {x.name for x in self.all for start in titles if f"{start}: {x.name}" in shown}
-            assert listed == names, path
-        left_off = {x.order_id for x in self.call(orders.ListOrders(water_off=True)).items}
-        for it in self.all:
-            if it.incident:
-                assert self.call(GetIncident(reference=it.incident)).is_water_off != it.is_on
-            if it.shut_off:
-                assert (it.shut_off in left_off) == (not it.is_on and not it.turn_on)
-
-    def check_subscribers(self):
-        def is_affected(house, kind):
-            return any(house in each.affected for each in self.all if each.kind == kind)
-
-        for recipient, values in self.new_alerts():
-            house, title = int(recipient[-1]), values["title"].removeprefix("Rettet: ")
-            [(kind, claim)] = [x for start, x in CLAIMS.items() if title.startswith(start)]
-            self.last[house, kind] = claim
-            if not claim and kind == "closure":
-                must_boil = "Kokevarselet gjelder fortsatt" in values["lead"]
-                assert must_boil == is_affected(house, "advisory")
-        for key in ((house, kind) for house in HOUSES for kind in KINDS):
-            assert self.last.get(key, False) == is_affected(*key), key
-
-    def new_alerts(self):
-        while self.portal.sweep("alert_subscribers"):
-            yield from (
-                row[1:]
-                for row in sorted(
-                    self.portal.sql(
-                        "notify",
-                        """UPDATE delivery SET execute_after = NULL, state = 'accepted'
-                        WHERE message = 'public_notice_alert' AND state = 'waiting'
-                        RETURNING id, recipient, "values" """,
-                    )
-                )
-            )
 
 
 @pytest.mark.parametrize("number", range(int(os.environ.get("LIVES", "6"))))
@@ -283,23 +39,59 @@ def test_an_advisory_is_extended_to_a_house_that_a_lifting_was_drawn_over(life, 
         night.follow(it, "boil_water_lifted", {3}, area="Utenfor", extent="part")
     lifting = {"kind": "boil_water_lifted", "area": "Øvre", "shapes": squares({1, 2})}
     draft = night.call(notices.WritePublicNotice(**lifting, follows=it.matter))
-    assert subscribers_of(night, draft) == 1
-    night.call(notices.DiscardPublicNotice(notice_id=draft.notice_id))
-    night.follow(it, "boil_water_lifted", {1, 2}, area="Øvre", extent="part")
-    it.houses, it.ended = {0, 1, 2}, {1}
-    extension = {"kind": "boil_water", "area": "Gata", "shapes": squares(it.houses)}
-    latest = night.call(notices.GetPublicNotice(utility=UTILITY, notice_id=it.matter)).items[0]
-    draft = night.call(
-        notices.WritePublicNotice(**extension, follows=latest.notice_id, correction=True)
-    )
-    assert subscribers_of(night, draft) == 2
-    night.follow(it, "boil_water", it.houses, correction=True, notice_id=draft.notice_id)
+    assert night.shown(draft.notice_id).desk.subscribers == 1
+    it.ended = {1}
+    night.release(it, draft)
+    night.check_subscribers()
+    it.houses = {0, 1, 2}
+    night.follow(it, "boil_water", it.houses, correction=True)
     night.check_subscribers()
 
 
-def subscribers_of(night, draft):
-    [shown] = night.call(notices.GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)).items
-    return shown.desk.subscribers
+def test_the_heading_and_the_map_leave_out_a_street_until_its_lifting_is_undone(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("advisory", "Øvre og Nedre", {0, 1, 4})
+    night.all = [it]
+    night.publish(it, "boil_water", it.houses)
+    night.check_subscribers()
+    night.follow(it, "boil_water_lifted", {4, 5}, area="Nedre", extent="part")
+    assert [values["title"] for _, values in night.new_alerts()] == ["Vannet er trygt igjen: Nedre"]
+    it.name, it.ended = "Øvre", {4}
+    night.check_pages()
+    assert night.shown(it.matter).title["nb"] == "Kok vannet: Øvre"
+    night.undo_parts(it)
+    it.name = "Øvre og Nedre"
+    night.check_pages()
+
+
+@pytest.mark.parametrize("extent", ["whole", None])
+def test_an_ending_with_a_narrower_name_does_not_end_all_unasked(life, monkeypatch, extent):
+    night, it = Night(life, monkeypatch), Disruption("advisory", "Gata", {0, 1})
+    night.publish(it, "boil_water", it.houses)
+    as_in_the_form = {"shapes": night.shown(it.matter).shapes, "extent": extent}
+    with pytest.raises(RemoteRefusal) as refusal:
+        night.follow(it, "boil_water_lifted", (), area="Gata 7-9", **as_in_the_form)
+    assert [each.code for each in refusal.value.errors] == ["ends_whole_area"]
+
+
+def test_a_draft_that_a_colleague_has_overtaken_is_no_longer_a_task(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("advisory", "Gata", {0})
+    night.publish(it, "boil_water", it.houses)
+    lifting = notices.WritePublicNotice(kind="boil_water_lifted", area="Gata", follows=it.matter)
+    draft = night.call(lifting)
+    assert draft.title["nb"] in life.town.shown("/hendelser", "staff")
+    night.correct(it)
+    assert draft.title["nb"] not in life.town.shown("/hendelser", "staff")
+    assert "Publiser nå" not in life.town.shown(f"/driftsmeldinger/{draft.notice_id}", "staff")
+
+
+def test_the_preview_has_the_sms_that_is_sent_and_the_time_that_it_takes(life, monkeypatch):
+    night, leak = Night(life, monkeypatch), Disruption("closure", "Gata", {1})
+    night.publish(Disruption("advisory", "Åsen", {1}), "boil_water", {1})
+    night.publish(leak, "acute_closure", {1})
+    ending = notices.WritePublicNotice(kind="water_back", area="Gata", follows=leak.matter)
+    page = life.town.shown(f"/driftsmeldinger/{night.call(ending).notice_id}", "staff")
+    assert "Kokevarselet gjelder fortsatt: Åsen" in page.partition("SMS til innbyggerne")[2]
+    assert "Utsendingen tar omtrent 1 min." in page
 
 
 def test_an_advisory_stays_on_the_front_page_after_any_number_of_notices(life, monkeypatch):
@@ -316,14 +108,15 @@ def test_an_advisory_stays_on_the_front_page_after_any_number_of_notices(life, m
 
 def test_each_message_names_its_address_to_one_who_follows_several(life, monkeypatch):
     night = Night(life, monkeypatch)
-    night.portal.sql(
-        "notify",
-        """UPDATE address_subscription SET (mobile, recipient_key) =
-        (SELECT mobile, recipient_key FROM address_subscription LIMIT 1)""",
-    )
     first, second = (Disruption("closure", "Gata", houses) for houses in ({0, 1}, {1, 2}))
     for it in (first, second):
         night.publish(it, "acute_closure", it.houses)
+    night.portal.sql(
+        "notify",
+        """UPDATE address_subscription SET (mobile, recipient_key) =
+        (SELECT mobile, recipient_key FROM address_subscription WHERE email = '' LIMIT 1),
+        email = '' """,
+    )
     assert len(list(night.new_alerts())) == 2
     night.end_by_notice(first)
 
@@ -348,27 +141,126 @@ def test_an_outage_is_named_after_the_incidents_corrected_address(life, monkeypa
     assert [each.area for each in night.call(notices.ListOutages()).items] == ["Rettgata"]
     found = night.call(draft)
     assert found.title["nb"] == "Vannet er stengt: Rettgata"
-    assert found.shapes[0][0].lat == pytest.approx(position(3)["lat"], abs=0.002)
+    assert found.shapes[0][0].lon == pytest.approx(position(3)["lon"])
 
 
-def test_a_report_that_is_split_off_keeps_its_shut_off(life, monkeypatch):
+def test_the_area_covers_every_merged_report_however_many(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", set(HOUSES))
+    for house in (0, 1, 2, 3, 6, 7, 8, 9):
+        night.report(it, house)
+    for house in (-1, -2, 5):  # the first two are south of the grid
+        night.report(it, house)
+    night.step(it, "shut_off")
+    assert len(night.call(notices.DraftIncidentNotice(reference=it.incident)).shapes) == 11
+    night.warn(it)
+
+
+def typed(night, it, address):
+    """Add a report without a position, and return its reference."""
+    request = WriteDownReport(place={"address": address}, description="Brudd", severity=2)
+    reference = night.call(request).reference
+    if it.incident:
+        night.call(JoinIncidents(reference=reference, into=it.incident))
+    it.incident = it.incident or reference
+    return reference
+
+
+def test_typed_addresses_are_looked_up_and_staff_are_asked_about_the_rest(life, monkeypatch):
+    async def register(_request, _caller, address):
+        return Corner(**position(int(address[-1]))) if address[-1].isdigit() else None
+
+    monkeypatch.setattr("gateway.features.incidents.operator.incident.locate", register)
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", near(0, 5))
+    for address in ("Gata 0", "Gata 5", "Gata ved brua"):
+        typed(night, it, address)
+    night.step(it, "shut_off")
+    life.town.post(f"/hendelser/{it.incident}/varsle", {})
+    draft = night.call(notices.DraftIncidentNotice(reference=it.incident))
+    with pytest.raises(RemoteRefusal) as refusal:
+        night.call(notices.PublishPublicNotice(notice_id=draft.notice_id))
+    [asked] = refusal.value.errors
+    assert (asked.code, asked.facts["places"]) == ("reports_without_position", "Gata ved brua")
+    night.release(it, draft)
+    assert night.on_map(it) == near(0, 5)
+
+
+def test_a_merge_does_not_hide_a_shut_off_that_nobody_was_warned_of(life, monkeypatch):
     night = Night(life, monkeypatch)
-    first, second = Disruption("closure", "Nedre", {0}), Disruption("closure", "Øvre", {3})
+    first, second = Disruption("closure", "Nedre", near(0)), Disruption("closure", "Øvre", {5})
     for it in (first, second):
         night.report(it)
+        night.step(it, "shut_off")
+    night.warn(first)
     night.call(JoinIncidents(reference=second.incident, into=first.incident))
+    assert night.call(GetIncident(reference=first.incident)).is_unannounced
+    progress = night.call(FollowReport(reference=second.incident))
+    assert progress.acknowledged_at >= progress.reported_at
+
+
+@pytest.mark.parametrize("first_on", [0, 1])
+@pytest.mark.parametrize("is_published", [True, False])
+def test_a_split_takes_its_part_and_its_warning_along(life, monkeypatch, first_on, is_published):
+    night, both = Night(life, monkeypatch), Disruption("closure", "Nedre, Øvre", near(0, 5))
+    reports = night.report(both, 0, "Nedre"), night.report(both, 5, "Øvre")
+    night.step(both, "shut_off")
+    draft = night.call(notices.DraftIncidentNotice(reference=both.incident))
+    if is_published:
+        night.all = [both]
+        night.release(both, draft)
+        night.check_subscribers()
+    night.call(PartIncident(reference=reports[1].reference))
+    night.all = [
+        Disruption("closure", x.street, near(x.house), incident=x.reference) for x in reports
+    ]
+    if not is_published:
+        night.release(night.all[0], night.shown(draft.notice_id))
+        night.warn(night.all[1])
+    for it in night.all:
+        it.matter = night.call(GetIncident(reference=it.incident)).notices[0].notice_id
+    night.check_subscribers()
+    for it in (night.all[first_on], night.all[1 - first_on]):
+        night.end_by_step(it)
+        night.check_pages()
+        night.check_subscribers()
+
+
+def test_after_a_split_without_a_position_the_water_is_back_when_both_say_so(life, monkeypatch):
+    night, first = Night(life, monkeypatch), Disruption("closure", "Nedre", near(0))
+    night.report(first)
+    second = Disruption("closure", "Øvre", near(0), incident=typed(night, first, "Øvre"))
     night.step(first, "shut_off")
-    draft = night.call(notices.DraftIncidentNotice(reference=first.incident))
-    night.publish(first, "acute_closure", {0, 3}, notice_id=draft.notice_id)
+    night.warn(first)
     night.call(PartIncident(reference=second.incident))
-    draft = night.call(notices.DraftIncidentNotice(reference=second.incident))
-    night.publish(second, "acute_closure", second.houses, notice_id=draft.notice_id)
     night.all = [first, second]
     night.check_subscribers()
-    night.end_by_step(first)
+    for it in night.all:
+        night.end_by_step(it)
+        night.check_subscribers()
 
-    night.check_pages()
-    night.check_subscribers()
+
+@pytest.mark.parametrize(
+    ("steps", "is_off"),
+    [
+        ([("shut_off", 50), ("turn_on", 20)], False),
+        ([("shut_off", 50), ("turn_on", 40), ("shut_off", 30)], True),
+        ([("shut_off", 10), ("turn_on", 20)], True),
+        ([("shut_off", 50), ("turn_on", 10), ("shut_off", 20)], False),
+    ],
+)
+def test_a_step_that_waited_offline_keeps_its_time(life, monkeypatch, steps, is_off):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
+    night.report(it)
+    it.shut_off = night.order(it, "shut_off", incident=it.incident)
+    night.portal.set_clock(now := clock.now() + timedelta(hours=1))
+    for step, minutes in steps:
+        night.call(RecordStep(reference=it.incident, step=step, waited=60 * minutes))
+
+    incident = night.call(GetIncident(reference=it.incident))
+    logged = [(x.kind, round((now - x.at) / timedelta(minutes=1))) for x in incident.log]
+    assert [x for x in logged if x[0] in dict(steps)] == sorted(steps, key=lambda x: -x[1])
+    assert (incident.is_water_off, incident.state == "water_off") == (is_off, is_off)
+    left_off = night.call(orders.ListOrders(water_off=True)).items
+    assert it.shut_off not in [each.order_id for each in left_off] or is_off
 
 
 def test_a_second_shut_off_has_neither_the_first_ones_estimate_nor_its_note(life, monkeypatch):

@@ -1,8 +1,9 @@
-"""Two outage areas overlap if they have a point in common."""
+"""The geometry and the name of an outage's area."""
 
 import pytest
+import shapely
 
-from services.notify.outages.areas import area_of, covers
+from services.notify.outages.areas import area_of, covers, encloses, name_without, rings_of
 
 
 def box(west, south, east, north):
@@ -30,3 +31,32 @@ def test_a_polygon_whose_edges_cross_covers_both_of_its_halves():
     corners = [(0, 0), (4, 4), (4, 0), (0, 4)]
     area = area_of([[{"lon": lon, "lat": lat} for lon, lat in corners]])
     assert [covers(area, *at) for at in ((2, 0.5), (2, 3.5), (0.5, 2))] == [True, True, False]
+
+
+@pytest.mark.parametrize(
+    "area",
+    [
+        pytest.param(area_of(box(5, 60, 6, 61)) - area_of(box(5.4, 60.4, 5.6, 60.6)), id="a hole"),
+        pytest.param(shapely.Point(5, 60).buffer(0.1, quad_segs=200), id="800 corners"),
+        pytest.param(area_of(box(5, 60, 6, 61)) - area_of(box(5.5, 60.000001, 7, 62)), id="sliver"),
+    ],
+)
+def test_any_area_is_written_as_polygons_that_a_notice_can_hold(area):
+    rings = rings_of(area)
+    assert all(3 <= len(each) <= 200 for each in rings)
+    assert encloses(area_of(rings), area)
+    assert encloses(area, area_of(rings))
+    assert not covers(area_of(rings), 60, 5.9) or area.interiors
+
+
+@pytest.mark.parametrize(
+    ("name", "ended", "rest"),
+    [
+        ("Øvre, Nedre og Midtre", ["nedre"], "Øvre, Midtre"),
+        ("Øvre, Nedre og Midtre", ["Øvre og Nedre"], "Midtre"),
+        ("Øvre og Nedre", ["Nedre 7-9"], "Øvre og Nedre"),
+        ("Øvre og Nedre", ["Øvre", "Nedre"], "Øvre og Nedre"),
+    ],
+)
+def test_a_name_loses_only_the_streets_that_have_ended_whole(name, ended, rest):
+    assert name_without(name, ended) == rest

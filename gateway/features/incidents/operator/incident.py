@@ -87,7 +87,7 @@ MOVES: dict[str, tuple[type[Command[IncidentRow]], tuple[str, ...]]] = {
     "kollega": (AskColleague, ("person_id",)),
     "sla-sammen": (JoinIncidents, ("into",)),
     "skill": (PartIncident, ()),
-    "steg": (RecordStep, ("step",)),
+    "steg": (RecordStep, ("step", "waited")),
     "logg": (WriteIncidentLog, ("text",)),
     "fjern-bilde": (RemovePhoto, ("document_id",)),
     "apne": (ReopenIncident, ()),
@@ -144,10 +144,11 @@ async def join_nearby(request: Request, caller: Duty, reference: str) -> Respons
 @on_refusal(show_incident)
 async def warn_residents(request: Request, caller: Duty, reference: str) -> Response:
     """Draft the notice that the water is off, and show it for publishing."""
-    at = await locate(request, caller, await caller.call(GetIncident(reference=reference)))
-    position = {"lat": at.lat, "lon": at.lon} if at else None
+    unlocated = (await caller.call(GetIncident(reference=reference))).unlocated
+    found = await asyncio.gather(*(locate(request, caller, each) for each in unlocated.values()))
+    positions = {each: at for each, at in zip(unlocated, found, strict=True) if at}
     draft = await submit(
-        request, caller, DraftIncidentNotice, reference=reference, position=position
+        request, caller, DraftIncidentNotice, reference=reference, positions=positions
     )
     return redirect(f"/driftsmeldinger/{draft.notice_id}")
 
@@ -160,5 +161,7 @@ async def move_incident(request: Request, caller: Duty, reference: str, move: st
         raise PageNotFound
     operation, fields = MOVES[move]
     values = (await read_form(request)).texts(*fields)
+    if values.get("waited") == "":  # sent without JavaScript
+        del values["waited"]
     await submit(request, caller, operation, reference=reference, **values)
     return redirect(f"/hendelser/{reference}")

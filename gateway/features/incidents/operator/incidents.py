@@ -52,7 +52,9 @@ async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
     request = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
     drafts = await or_none(caller.call(request))
     found = drafts.items if drafts else []
-    return [each for each in found if each.desk and each.desk.two_persons]
+    return [
+        each for each in found if each.desk and each.desk.two_persons and not each.desk.is_overtaken
+    ]
 
 
 @router.post("/vaktnotat")

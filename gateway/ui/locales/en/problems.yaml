@@ -27,6 +27,9 @@ field:
   ends_too_early: The end must be after the start and in the future.
   already_announced: "The incident already has such a notice ({area}). If this is the same area, correct that one instead."
   ended_everywhere: The whole area has been told that this is over. If it still applies in a part of the area, publish a new notice for that part.
+  ends_whole_area: "You have changed the name, but the notice ends the whole area and will be named {area}. If it is only for a part, choose “No, only a part” and draw it."
+  reports_without_position: "These reports have no position on the map: {places}. Their neighbours are alerted only if the area covers them."
+  reports_outside: "These reports are outside the area: {places}. Their neighbours will not be alerted."
   drawn_as_part: You have drawn only a part of the area. Choose “No, only a part”, or remove the drawing.
   draw_the_part: Draw only the part of the area that this applies to.
   name_the_part: Name the part of the area that this applies to.

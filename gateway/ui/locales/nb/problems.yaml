@@ -27,6 +27,9 @@ field:
   ends_too_early: Slutten må komme etter starten, og være fram i tid.
   already_announced: "Hendelsen har allerede en slik melding ({area}). Gjelder dette samme område, bør du rette den i stedet."
   ended_everywhere: Hele området har fått beskjed om at dette er over. Gjelder det likevel i en del av området, må du publisere et nytt varsel for den delen.
+  ends_whole_area: "Du har endret navnet, men meldingen avslutter hele området og får navnet {area}. Gjelder den bare en del, velger du «Nei, bare en del» og tegner den."
+  reports_without_position: "Vi vet ikke hvor disse meldingene er på kartet: {places}. Naboene deres får varsel bare hvis området dekker dem."
+  reports_outside: "Disse meldingene ligger utenfor området: {places}. Naboene deres får ikke varsel."
   drawn_as_part: Du har tegnet bare en del av området. Velg «Nei, bare en del», eller fjern tegningen.
   draw_the_part: Tegn bare den delen av området som det gjelder.
   name_the_part: Skriv hvilken del av området det gjelder.

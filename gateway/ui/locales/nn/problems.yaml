@@ -27,6 +27,9 @@ field:
   ends_too_early: Slutten må kome etter starten, og vere fram i tid.
   already_announced: "Hendinga har alt ei slik melding ({area}). Gjeld dette same området, bør du rette henne i staden."
   ended_everywhere: Heile området har fått melding om at dette er over. Gjeld det likevel i ein del av området, må du publisere eit nytt varsel for den delen.
+  ends_whole_area: "Du har endra namnet, men meldinga avsluttar heile området og får namnet {area}. Gjeld ho berre ein del, vel du «Nei, berre ein del» og teiknar han."
+  reports_without_position: "Vi veit ikkje kvar desse meldingane er på kartet: {places}. Naboane deira får varsel berre om området dekkjer dei."
+  reports_outside: "Desse meldingane ligg utanfor området: {places}. Naboane deira får ikkje varsel."
   drawn_as_part: Du har teikna berre ein del av området. Vel «Nei, berre ein del», eller fjern teikninga.
   draw_the_part: Teikn berre den delen av området som det gjeld.
   name_the_part: Skriv kva del av området det gjeld.

@@ -42,11 +42,20 @@ function enqueue(form, button) {
   if (button?.name) fields.append(button.name, button.value);
   const earlier = waiting.filter((press) => isQueued(press.form) && (press.form !== form || press.button !== button));
   for (const press of waiting) if (press.form !== form) delete press.form.dataset.sending;
-  waiting = [...earlier, { form, button, fields, label: button?.textContent.trim() ?? "" }];
+  waiting = [...earlier, { form, button, fields, pressedAt: Date.now(), label: button?.textContent.trim() ?? "" }];
+}
+
+// A form with the field `waited` gets the seconds since its submit instead of a timestamp, as the phone's clock may be wrong.
+function noteWait({ form, fields, pressedAt }) {
+  if (!fields.has("waited")) return;
+  form.elements.waited.value = Math.max(0, Math.floor((Date.now() - pressedAt) / 1000));
+  fields.set("waited", form.elements.waited.value);
 }
 
 // Post a queued submission with fetch. Throws if it should be retried.
-async function postInBackground({ form, fields }) {
+async function postInBackground(press) {
+  const { form, fields } = press;
+  noteWait(press);
   fields.set("csrf", csrf());
   const answer = await fetch(form.getAttribute("action"), { method: "POST", body: fields, signal: AbortSignal.timeout(STUCK) });
   const hasEnded = new URL(answer.url).pathname.startsWith("/logg-inn");
@@ -77,6 +86,7 @@ async function sendInOrder() {
     focusProblem();
   } else if (last?.form.isConnected) {
     passing = true;
+    noteWait(last);
     delete last.form.dataset.sending;
     last.form.requestSubmit(last.button);
     passing = false;

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import ClassVar, Literal
+from typing import Any, ClassVar
+
+from pydantic import model_validator
 
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.outages import OutagePhase, PhaseKind, phase_of_order
 from services.cases.contract.types.enums import OrderKind, OrderStatus, Texts
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.chassis.messages import Message
@@ -36,7 +39,25 @@ class OrderWindow(Message):
     ends_at: datetime
 
 
-OutagePhase = Literal["requested", "confirmed", "postponed", "cancelled", "off", "restored"]
+class WaterFact(Message):
+    """Something that a shut-off order or its turn-on has recorded."""
+
+    source: ClassVar[str] = "order"
+
+    kind: PhaseKind
+    at: datetime | None
+    """None for the time of the event."""
+
+
+_WAITING_PHASES = {
+    "requested": ("sent", ()),
+    "confirmed": ("accepted", ("planned",)),
+    "postponed": ("postponed", ("undone",)),
+    "cancelled": ("cancelled", ("undone",)),
+    "off": ("done", ("off",)),
+    "restored": ("done", ("on",)),
+}
+"""The status and facts for each `phase` in the events that release 0.6 left in a queue."""
 
 
 class Outage(Message):
@@ -44,9 +65,9 @@ class Outage(Message):
 
     order_id: str
     """The shut-off order."""
-    phase: OutagePhase
-    changed_at: datetime | None = None
-    """When the water was last shut off or turned on, or that was undone."""
+    status: OrderStatus
+    facts: list[WaterFact]
+    """In the order in which they happened."""
     starts_at: datetime | None
     """The start of the order's window, or when the water was shut off; None if unscheduled."""
     ends_at: datetime | None
@@ -56,6 +77,21 @@ class Outage(Message):
     lat: float | None
     lon: float | None
     radius_metres: int
+
+    @property
+    def phase(self) -> OutagePhase:
+        return phase_of_order(self.facts, self.status)
+
+    @model_validator(mode="before")
+    @classmethod
+    def _convert_waiting(cls, data: Any) -> Any:
+        if not (isinstance(data, dict) and "phase" in data):
+            return data
+        data = dict(data)
+        (status, kinds), at = _WAITING_PHASES[data.pop("phase")], data.pop("changed_at", None)
+        facts = [{"kind": each, "at": at if status == "done" else None} for each in kinds]
+        undone = [{"kind": "undone", "at": at}] if at and status != "done" else []
+        return data | {"status": status, "facts": undone + facts}
 
 
 class OrderEvent(CaseEvent):

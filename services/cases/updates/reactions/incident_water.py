@@ -36,7 +36,7 @@ def on_outage_fact_recorded(event: OutageFactRecorded, work: Work) -> None:
 
 def on_incident_water_changed(event: IncidentWaterChanged, work: Work) -> None:
     """Mark the orders as done by the person who recorded the fact, and at that time."""
-    at = work.cause.at if work.cause else work.now
+    at = event.at or (work.cause.at if work.cause else work.now)
     work = replace(work, actor=work.actor.model_copy(update={"name": event.by}))
     row = work.session.get(WorkOrder, event.order_id)
     if row is None or row.kind != "shut_off":

@@ -87,6 +87,8 @@ class IncidentWaterChanged(IncidentEvent):
     order_id: str
     is_on: bool
     by: str
+    at: datetime | None = None
+    """When it happened; None for the time of the event."""
 
 
 class SourceResolved(IncidentEvent):

@@ -30,6 +30,8 @@ class RecordStep(Command[IncidentRow], Versioned):
 
     reference: str
     step: IncidentStep
+    waited: int = Field(default=0, ge=0, le=366 * 86400)
+    """Seconds since the step was taken, if the request waited for a connection."""
 
 
 class WriteIncidentLog(Command[IncidentRow]):

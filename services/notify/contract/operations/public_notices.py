@@ -74,7 +74,7 @@ class WritePublicNotice(Command[PublicNoticeView], Versioned, Partial):
     """The incident that the notice is about, when it is not a follow-up to another notice."""
     kind: PublicNoticeKind
     area: Area
-    shapes: Annotated[list[Shape], Field(max_length=10)] = []
+    shapes: Annotated[list[Shape], Field(max_length=100)] = []
     extent: Extent | None = None
     """Whether an ending is for the `whole` area, or for the `part` in `area` and `shapes`.
 
@@ -93,6 +93,9 @@ class WritePublicNotice(Command[PublicNoticeView], Versioned, Partial):
 class DraftIncidentNotice(Command[PublicNoticeView]):
     """Get the draft that says that an incident's water is off, or create one around its reports.
 
+    If reports were merged in after the notice was published, the draft extends it to them. If the
+    notice covers them already, the reply is that notice.
+
     Raises IncidentNotFound, and PublicNoticeOvertaken unless it has an unannounced outage.
     """
 
@@ -101,8 +104,8 @@ class DraftIncidentNotice(Command[PublicNoticeView]):
     already_done = "The incident already has a draft, which the reply returns."
 
     reference: str
-    position: Corner | None = None
-    """Where the incident is, if none of its reports has a position."""
+    positions: dict[str, Corner] = {}
+    """Where the reports in the incident's `unlocated` are, by reference."""
 
 
 class ListOutages(Query[CurrentOutages]):

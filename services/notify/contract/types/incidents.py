@@ -238,7 +238,9 @@ class IncidentView(IncidentRow):
     is_reported_off: bool = False
     """Whether only a reporter says that the water is off."""
     is_unannounced: bool = False
-    """Whether the water is off, and no public notice says so."""
+    """Whether the water is off, and no public notice says so for all its reports."""
+    unlocated: dict[str, str] = {}
+    """The address of each report that has no position, by reference."""
     nearby_reports: list[JoinedReport] = []
     """Other open incidents within 300 m or, without a position, in the same street."""
     is_water_off: bool = False

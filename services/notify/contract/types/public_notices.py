@@ -35,7 +35,8 @@ class Corner(Message):
     lon: Longitude
 
 
-Shape = Annotated[list[Corner], Field(min_length=3, max_length=200)]
+MAX_CORNERS = 200
+Shape = Annotated[list[Corner], Field(min_length=3, max_length=MAX_CORNERS)]
 
 
 class NoticeDesk(Message):
@@ -65,6 +66,10 @@ class NoticeDesk(Message):
     """The shut-off order that the notice follows."""
     subscribers: int | None = None
     """How many subscribers are in the area; only set for one draft, and for an order's notice."""
+    minutes_to_send: int | None = None
+    """About how long it takes to alert them."""
+    is_overtaken: bool = False
+    """Whether a draft can no longer be published, because a newer notice was."""
     sms: str = ""
     """The SMS of a draft, in bokmål."""
     to_firms: bool = True
@@ -84,7 +89,9 @@ class PublicNoticeView(Message):
     """Whether this notice corrects the previous one."""
     area: str
     shapes: list[Shape]
-    """The polygons of the affected area, if it was drawn on the map."""
+    """The polygons of the area, if it was drawn. In a notice in effect, they, `area` and `title`
+    leave out the parts that have ended.
+    """
     starts_at: datetime | None
     ends_at: datetime | None
     title: Texts

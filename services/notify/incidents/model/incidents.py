@@ -87,6 +87,8 @@ class Incident(Base):
     facts: Mapped[dict[str, Any]]
     """The duty centre's findings, as a serialised `IncidentFacts`."""
     outage_ids: Mapped[list[str]] = mapped_column(ARRAY(Text), default=list, server_default="{}")
+    located: Mapped[dict[str, Any] | None]
+    """The `lat` and `lon` of the report's address, once staff have warned its residents."""
     traceparent: Mapped[str | None]
     """The report's W3C trace context, which delayed pages and escalations continue."""
     created_at: Mapped[datetime]

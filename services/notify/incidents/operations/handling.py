@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.events.incidents import IncidentPhotoRemoved
@@ -15,27 +17,30 @@ from services.notify.contract.types.incidents import IncidentFacts, IncidentPhot
 from services.notify.directory import store as contacts
 from services.notify.incidents import water
 from services.notify.incidents.locked_incident import LockedIncident
-from services.notify.incidents.rules.transitions import state_after
+from services.notify.incidents.rules.transitions import STEPS, state_after
 from services.notify.incidents.store import incident_log, incidents
 
 
 def record_step(request: RecordStep, work: Work) -> IncidentRow:
     """Record a handling step, acknowledging the incident if needed. Repeating a step does nothing.
 
+    A step that waited is logged at its own time, and leaves the state of a later one.
     Raises IncidentNotFound, IncidentMovedOn.
     """
     incident = LockedIncident.load_with_outages(work, request.reference)
-    is_early = request.step in ("send_crew", "arrive") and incident.row.state == "water_off"
-    if is_early and water.is_only_announced(work.session, incident.row):
-        incident.note(request.step)  # residents were warned before the crew was logged
-        return incident.view()
-    reached = state_after(incident.row.state, request.step)
-    if incident.row.state != reached:
-        incident.take()
-        incident.row.state = reached
-        incident.note(request.step)
-        if request.step in ("shut_off", "turn_on"):
-            water.record(work, incident.row, is_on=request.step == "turn_on")
+    row, step = incident.row, request.step
+    at = max(work.now - timedelta(seconds=request.waited), min(row.reported_at, work.now))
+    log = incident_log.entries(work.session, [row.reference]) if request.waited else ()
+    is_overtaken = any(each.at > at and each.kind in (*STEPS, "leave_off") for each in log)
+    is_early = step in ("send_crew", "arrive") and row.state == "water_off"
+    if is_early and water.is_only_announced(work.session, row):
+        incident.note(step, at=at)  # residents were warned before the crew was logged
+    elif (is_overtaken and row.state != "resolved") or row.state != state_after(row.state, step):
+        incident.take(at)
+        row.state = row.state if is_overtaken else state_after(row.state, step)
+        incident.note(step, at=at)
+        if step in ("shut_off", "turn_on"):
+            water.record(work, row, is_on=step == "turn_on", at=at)
     return incident.view()
 
 

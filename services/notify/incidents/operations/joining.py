@@ -1,18 +1,17 @@
-"""Merge and split reports of the same incident."""
+"""Merge reports of the same incident."""
 
 from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.notify.contract.errors import NotToBeJoined
-from services.notify.contract.operations.joining import JoinIncidents, PartIncident
-from services.notify.contract.types.incidents import IncidentFacts, IncidentRow, IncidentState
+from services.notify.contract.operations.joining import JoinIncidents
+from services.notify.contract.types.incidents import IncidentFacts, IncidentRow
 from services.notify.incidents import water
 from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.following import publish_fact
 from services.notify.incidents.locked_incident import LockedIncident, find_incident
-from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.rules.transitions import BACK, STEPS, furthest
-from services.notify.incidents.store import incident_log, incidents
+from services.notify.incidents.rules.transitions import BACK, furthest
+from services.notify.incidents.store import incidents
 
 
 def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
@@ -75,43 +74,3 @@ def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:
     crews = dict.fromkeys(crew for crew in (into.crew, joined.crew) if crew)
     gathered = {"streets": "\n".join(streets)[:1000], "crew": ", ".join(crews)[:200]}
     return work.model_copy(update=gathered)
-
-
-def part_incident(request: PartIncident, work: Work) -> IncidentRow:
-    """Split a merged report off and make the actor responsible. Does nothing if it is not merged.
-
-    If the water was recorded as off while they were merged, both retain a shut-off. Raises
-    IncidentNotFound.
-    """
-    whole = LockedIncident.load_with_outages(work, request.reference).row
-    incident = LockedIncident.load(work, request.reference, whole=False)
-    if former := incident.row.part_of:
-        shared = _is_shut_off_since_merge(work, incident.row)
-        incident.row.part_of = None
-        incident.note("part", former)
-        order_id = incident.row.facts.get("order_id")
-        if order_id and order_id == whole.facts.get("order_id"):
-            whole.facts = {**whole.facts, "order_id": ""}
-        if whole.state == "water_off" and not water.is_off(work.session, whole):
-            whole.state = _logged_state(work, whole.reference)
-        if incident.row.state != "resolved":
-            incident.take_over(Officer.requester_of(work))
-            if shared and not water.is_off(work.session, incident.row):
-                water.record(work, incident.row, is_on=False)
-                incident.row.state = "water_off"
-                incident.note("shut_off", former)
-    return incident.view()
-
-
-def _is_shut_off_since_merge(work: Work, part: Incident) -> bool:
-    log = incident_log.entries(work.session, [part.reference])
-    merged_at = max((each.at for each in log if each.kind == "join"), default=work.now)
-    since = water.shut_off_at(work.session, part)
-    return since is not None and since >= merged_at
-
-
-def _logged_state(work: Work, reference: str) -> IncidentState:
-    """Return the state to which the incident's own steps have led."""
-    targets: dict[str, IncidentState] = {name: step.target for name, step in STEPS.items()}
-    kinds = (each.kind for each in reversed(incident_log.entries(work.session, [reference])))
-    return next((targets[kind] for kind in kinds if kind in targets), "acknowledged")

@@ -67,6 +67,8 @@ def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
         given = request.over(before, place=_still_true(before, request.place))
         report = before.model_copy(update={**_report_fields(given), "unwritten": False})
         incident.row.report = report.model_dump(mode="json")
+        if report.place.address != before.place.address:
+            incident.row.located = None
         graver = incident.grade(request.severity)
         incident.take()
         incident.note("write_down", f"{replaced_text(before, report)}\n{graver}".strip())
@@ -114,10 +116,11 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
         raise IncidentNotFound
     whole = work.session.get(Incident, reported.part_of) if reported.part_of else None
     handled = whole or reported
+    taken_at = reported.acknowledged_at or handled.acknowledged_at
     reporter = EmergencyReport.model_validate(reported.report).reporter
     return ReportProgress(
         reported_at=reported.reported_at,
-        acknowledged_at=handled.acknowledged_at,
+        acknowledged_at=taken_at and max(taken_at, reported.reported_at),
         resolved_at=handled.resolved_at,
         work_state=handled.state,
         water_left_off=handled.state == "resolved" and water.is_off(work.session, handled),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 
 from services.chassis.db.cursors import paginate
@@ -34,13 +35,17 @@ from services.notify.contract.types.public_notices import (
     PublicNoticeView,
 )
 from services.notify.directory.rules import may_write_notices
+from services.notify.directory.store import uses
 from services.notify.incidents import water
 from services.notify.incidents.locked_incident import find_incident
 from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.store.incidents import with_outage
+from services.notify.incidents.views import view
 from services.notify.outages import store as outages
-from services.notify.public_notices import alerts, approval, store
+from services.notify.public_notices import approval, store
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES, fits, times
+from services.notify.public_notices.situation import Board
 from services.notify.publishing import notice_facts
 from services.notify.publishing.notice_views import notice_view
 from services.notify.publishing.release import chain_of, release, write_text
@@ -60,9 +65,9 @@ def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices
     )
     reader = work.actor if writes else None
     shown, cursor = paginate(found, request.limit, lambda last: last[0].notice_id)
-    return PublicNotices(
-        items=[notice_view(work, row, holds, reader) for row, holds in shown], next=cursor
-    )
+    board = Board(work, request.utility)
+    items = [notice_view(work, row, holds, reader, board=board) for row, holds in shown]
+    return PublicNotices(items=items, next=cursor)
 
 
 def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
@@ -78,8 +83,7 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
     reader = work.actor if writes else None
     if reader and found[0].published_at is None:
         requested = approval.releasers(work.session, found[0])
-        count = alerts.count(work, found[0])
-        draft = notice_view(work, *found, reader, may_release=requested, subscribers=count)
+        draft = notice_view(work, *found, reader, may_release=requested, counts_subscribers=True)
         return PublicNotices(items=[draft])
     matter = store.published_of(work.session, request.utility, found[0].matter, work.now)
     return PublicNotices(items=[notice_view(work, row, holds, reader) for row, holds in matter])
@@ -92,9 +96,7 @@ def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
     found = store.get(session, utility, notice_id, work.now) if notice_id else None
     if found is None:
         return PublicNotices(items=[])
-    return PublicNotices(
-        items=[notice_view(work, *found, work.actor, subscribers=alerts.count(work, found[0]))]
-    )
+    return PublicNotices(items=[notice_view(work, *found, work.actor, counts_subscribers=True)])
 
 
 def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeView:
@@ -162,7 +164,12 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
         _ask_about_duplicates(work, draft, draft.incident)
     outage = notice_facts.outage_of(work, draft)
     outage.to_firms, draft.released_by = request.to_firms, work.actor.name
+    is_warning = outage.kind == "closure" and not RULES[draft.kind].ends_matter
+    reported = with_outage(work.session, outage.id) if is_warning else ()
+    unseen = [x for x in reported if before is None or water.has_new_reports(work.session, x)]
     notice_facts.record(work, outage, draft)
+    if unseen and uses(work.session, draft.utility, "address_alerts"):
+        _ask_about_reports(work, water.unwarned(work.session, unseen[0]))
     release(work, draft, before, outage)
     return notice_view(work, draft, draft.followed_at is None, work.actor)
 
@@ -173,6 +180,15 @@ def _ask_about_duplicates(work: Work, draft: PublicNotice, reference: str) -> No
         error = FieldError(field="", code="already_announced", facts={"area": other.area})
         is_same = holds and other.kind == draft.kind
         work.checks.ask(Question("already_announced", is_same and other.notice_id, error))
+
+
+def _ask_about_reports(work: Work, unwarned: Sequence[Incident]) -> None:
+    """Ask before the neighbours of a report may be left without a warning."""
+    for check, is_located in (("reports_without_position", False), ("reports_outside", True)):
+        reports = [x for x in unwarned if bool(water.position_of(x)) == is_located]
+        places = "; ".join(view(each, ()).place for each in reports)
+        error = FieldError(field="", code=check, facts={"places": places})
+        work.checks.ask(Question(check, [each.reference for each in reports], error))
 
 
 def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:

@@ -352,6 +352,7 @@ def test_case_with_shielded_text_is_quoted_to_staff_only(known: Driver) -> None:
 
 def test_undone_turn_on_sends_one_message_that_the_water_is_off(known: Driver) -> None:
     unknown = dict.fromkeys(("starts_at", "ends_at", "lat", "lon"))
-    off = Outage(order_id="order-0", phase="off", end_confirmed=False, radius_metres=100, **unknown)
+    done = {"status": "done", "facts": [{"kind": "off", "at": None}]}
+    off = Outage(order_id="order-0", **done, end_confirmed=False, radius_metres=100, **unknown)
     known.consume(happened(OrderReopened, order=order(kind="turn_on"), outages=[off]))
     assert {each.message for each in known.deliveries() if each.case_id} == {"turn_on_reopened"}

@@ -23,6 +23,15 @@ from tests.storage.notify.public_notices.test_public_notices import SONJA
 
 LAT, LON = 60.39, 5.32
 OLA = "+4799900050"
+LATEST_FACTS = {
+    "requested": ["sent"],
+    "confirmed": ["accepted", "undone", "planned"],
+    "postponed": ["postponed", "undone"],
+    "cancelled": ["cancelled", "undone"],
+    "off": ["done", "off"],
+    "restored": ["done", "on"],
+}
+"""An order's status, and the end of a history that leads to the phase."""
 
 
 def at(day: int, hour: int) -> datetime:
@@ -37,9 +46,11 @@ def set_time(driver: Driver, instant: datetime) -> None:
 
 def changed(revision: int, phase: str = "confirmed", **own: Any) -> OrderProgressed:
     """Build an event about a shut-off on Thursday at 08:00 that has no turn-on order."""
+    status, *kinds = LATEST_FACTS[phase]
     facts = {
         "order_id": "order-1",
-        "phase": phase,
+        "status": status,
+        "facts": [{"kind": kind, "at": clock.now()} for kind in kinds],
         "starts_at": at(6, 8),
         "ends_at": None,
         "end_confirmed": False,

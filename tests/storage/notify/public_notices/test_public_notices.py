@@ -166,12 +166,14 @@ def test_nobody_releases_their_own_boil_water_notice_or_its_lifting(
     assert draft.desk
     assert draft.desk.needs_another
     assert driver.refused(release(draft), VERA) == "SecondPersonNeeded"
-    rewritten = driver.request(closure(kind=kind, notice_id=draft.notice_id, area="Torget"), SONJA)
+    rewritten = driver.request(
+        closure(kind=kind, notice_id=draft.notice_id, note={"nb": "Ny"}), SONJA
+    )
     assert driver.refused(release(draft), VERA) == "Outdated"
     late = closure(kind=kind, notice_id=draft.notice_id, version_token=draft.desk.version_token)
     assert driver.refused(late, VERA) == "Outdated"
     assert driver.refused(release(rewritten), SONJA) == "SecondPersonNeeded"
-    assert publish(driver, rewritten, VERA).area == "Torget"
+    assert publish(driver, rewritten, VERA).note == {"nb": "Ny"}
     driver.later(hours=20)
     assert shown(driver) == [kind]
 

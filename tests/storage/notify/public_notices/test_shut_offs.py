@@ -6,18 +6,23 @@ from itertools import permutations
 from typing import Any
 
 import pytest
+from sqlalchemy import Engine
+from sqlalchemy.event import listen, remove
 
+from services.cases.contract.events.orders import Outage
 from services.chassis.messages import InvalidRequest
 from services.notify.contract.operations.public_notices import (
     DiscardPublicNotice,
     GetOrderNotice,
     GetPublicNotice,
+    ListPublicNotices,
     WritePublicNotice,
 )
 from services.notify.contract.types.public_notices import PublicNoticeView
 from tests.storage.notify.case_events import FIRM_EMAIL
 from tests.storage.notify.driver import UTILITY, Driver, staff
 from tests.storage.notify.public_notices.residents import (
+    LATEST_FACTS,
     at,
     changed,
     notices,
@@ -382,3 +387,32 @@ def test_a_retraction_names_a_leak_for_which_the_water_is_still_off(announced):
     [text] = texts(announced)
     assert "ved en feil" in text
     assert "Dette gjelder ikke den andre stengingen (Torget)" in text
+
+
+def test_a_new_time_names_the_one_that_it_replaces(announced):
+    announced.consume(changed(11, starts_at=at(7, 8)))
+    assert "varslet til torsdag 6. mars" in texts(announced)[0]
+
+
+@pytest.mark.parametrize("phase", LATEST_FACTS)
+@pytest.mark.parametrize("changed_at", [None, at(3, 11)])
+def test_an_event_that_waited_through_the_upgrade_has_its_phase(phase, changed_at):
+    stored = changed(1).outages[0].model_dump(mode="json", exclude={"status", "facts"})
+    assert Outage(**stored, phase=phase, changed_at=changed_at).phase == phase
+
+
+def test_the_list_of_notices_costs_the_same_statements_however_many_have_ended(known):
+    def statements():
+        sent = []
+        listen(Engine, "before_cursor_execute", note := lambda *given: sent.append(given[2]))
+        known.request(ListPublicNotices(utility=UTILITY))
+        remove(Engine, "before_cursor_execute", note)
+        return len(sent)
+
+    counts = []
+    for _ in range(3):
+        first = write_and_publish(known, WritePublicNotice(kind="acute_closure", area="Gata"))
+        ending = WritePublicNotice(kind="water_back", area="Gata", follows=first.notice_id)
+        write_and_publish(known, ending)
+        counts.append(statements())
+    assert len(set(counts)) == 1

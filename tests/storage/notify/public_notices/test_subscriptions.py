@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 from pydantic import ValidationError
+from sqlalchemy import text
 
 from services.chassis.db.transaction import begin
 from services.notify.contract.operations.subscriptions import (
@@ -14,9 +15,9 @@ from services.notify.contract.operations.subscriptions import (
 )
 from services.notify.contract.types.public_notices import PublicNoticeView
 from services.notify.outages import areas
-from services.notify.public_notices import alerts
+from services.notify.public_notices import alerts, pacing
 from services.notify.public_notices.sweeps import purge_unconfirmed_subscriptions
-from services.notify.settings import TextHours
+from services.notify.settings import MailSettings, TextHours, text_pace
 from tests.storage.notify.delivery.test_account_faults import queue
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, Driver
 from tests.storage.notify.locks import during
@@ -152,13 +153,13 @@ def test_alerts_wait_for_the_morning_unless_urgent_or_too_late(driver: Driver) -
     assert "Brudd" in acute
     assert "Tidlig" in early
     set_time(driver, at(4, 7))
-    (text,) = texts(driver)
-    assert "Rettet: Vannet blir stengt: Rettet torsdag" in text
+    (sms,) = texts(driver)
+    assert "Rettet: Vannet blir stengt: Rettet torsdag" in sms
 
 
 def test_large_area_is_queued_gradually_and_stops_when_superseded(driver: Driver) -> None:
-    driver.monkeypatch.setattr(alerts, "AT_ONCE", 2)
-    driver.monkeypatch.setattr(alerts, "MAX_QUEUED", 1)
+    driver.monkeypatch.setitem(pacing.AT_ONCE, "sms", 2)
+    driver.monkeypatch.setattr(pacing, "MAX_QUEUED", 1)
     for number in range(5):
         subscribe(driver, mobile=f"9990006{number}")
     first = announce(driver)
@@ -188,16 +189,87 @@ def test_follow_ups_without_an_area_reach_the_first_notices_subscribers(driver: 
     assert {each.state for each in driver.deliveries()} == {"sent"}
 
 
-def test_only_unsent_alerts_hold_back_the_next_and_for_five_minutes(driver: Driver) -> None:
-    driver.monkeypatch.setattr(alerts, "MAX_QUEUED", 0)
-    subscribe(driver)
-    queue([KARI])
+def waiting(driver, channel):
+    found = (x for x in driver.deliveries() if x.message == "public_notice_alert")
+    return sum(x.channel == channel and x.state == "waiting" for x in found)
+
+
+@pytest.fixture
+def town(driver):
+    """Six subscribers by SMS and six by mail, in batches of two."""
+    driver.monkeypatch.setattr(pacing, "AT_ONCE", {"sms": 2, "email": 2})
+    driver.monkeypatch.setattr(pacing, "MAX_QUEUED", 0)
+    for number in range(6):
+        subscribe(driver, mobile=f"9990006{number}")
+        subscribe(driver, email=f"{number}@hus.example")
+    return driver
+
+
+def test_mail_leaves_whatever_the_sms_queue_holds(town):
+    town.monkeypatch.setenv("TEXTS_A_MINUTE", "1")
+    text_pace.cache_clear()
+    queue([f"+479990{number:04}" for number in range(100, 110)], channel="sms")
+    announce(town)
+    for _ in range(3):
+        texts(town)
+    assert (len(town.post.mails), waiting(town, "sms")) == (6, 2)
+
+
+@pytest.mark.parametrize("kind", ["planned_closure", "acute_closure"])
+def test_a_small_notice_passes_a_large_one(town, kind):
+    subscribe(town, mobile="99900070", lat=LAT + 0.1)
+    announce(town, kind="acute_closure", area="Byen", starts_at=None)
+    texts(town)
+    announce(town, kind=kind, area="Gata", shapes=areas.around(LAT + 0.1, LON, 100))
+    assert [["Gata" in x for x in texts(town)] for _ in range(3)] == [[True], *[[False] * 2] * 2]
+
+
+def test_a_large_plan_yields_to_an_urgent_notice_after_its_first_turns(town):
+    town.monkeypatch.setattr(pacing, "EQUAL_TURNS", 1)
+    announce(town, area="Plan")
+    announce(town, kind="acute_closure", area="Brudd", starts_at=None)
+    turns = ["Plan" in texts(town)[0] for _ in range(6)]
+    assert turns == [False, True, False, False, True, True]
+
+
+@pytest.mark.parametrize(
+    ("settings", "in_a_minute"),
+    [
+        ({"smtp_host": "smtp.office365.com"}, 30),
+        ({"smtp_host": "smtp.office365.com", "alert_mails_a_minute": 0}, 40),
+        ({"smtp_host": "relay.example"}, 40),
+        ({"smtp_host": "relay.example", "alert_mails_a_minute": 10}, 10),
+    ],
+)
+def test_mail_is_paced_at_what_its_provider_documents(driver, settings, in_a_minute):
+    subscribe(driver, email=KARI)
+    with begin(SYSTEM) as work:
+        work.session.execute(
+            text(
+                """INSERT INTO address_subscription
+                SELECT (json_populate_record(s, json_build_object(
+                    'subscription_id', n, 'recipient_key', n, 'email', n || '@hus.example'))).*
+                FROM address_subscription AS s, generate_series(1, 19) AS n"""
+            )
+        )
+    mail = MailSettings(**settings)
+    driver.monkeypatch.setattr("services.notify.settings.mail_settings", lambda: mail)
     announce(driver)
     announce(driver)
-    for minutes, queued in ((0, 1), (4, 1), (2, 2)):
-        driver.later(minutes=minutes)
-        queue_alerts()
-        assert [each.message for each in driver.deliveries()].count("public_notice_alert") == queued
+    for _ in range(11):
+        texts(driver)
+        driver.later(seconds=5)
+    assert in_a_minute - 5 <= len(driver.post.mails) <= in_a_minute
+
+
+@pytest.mark.parametrize(
+    ("sms", "mails", "letters", "minutes"),
+    [(9000, 0, 400, 50), (9000, 0, 900, 100), (1, 6000, 9, 5), (0, 0, 9, 0)],
+)
+def test_sending_time_is_that_of_the_slower_channel(driver, sms, mails, letters, minutes):
+    driver.monkeypatch.delenv("TEXTS_A_MINUTE")
+    text_pace.cache_clear()
+    assert pacing.minutes_to_send({"sms": sms, "email": mails}, "a" * letters) == minutes
 
 
 def test_no_alert_is_queued_for_a_recipient_who_is_unsubscribing(driver: Driver) -> None:
@@ -217,7 +289,7 @@ def test_concurrent_confirmations_stay_within_ten_addresses(driver: Driver) -> N
 
 
 def test_alert_that_awaits_its_callback_does_not_hold_back_the_next(driver: Driver) -> None:
-    driver.monkeypatch.setattr(alerts, "MAX_QUEUED", 0)
+    driver.monkeypatch.setattr(pacing, "MAX_QUEUED", 0)
     subscribe(driver)
     for _ in range(2):
         announce(driver)
@@ -229,8 +301,8 @@ def test_an_address_that_a_correction_leaves_out_learns_that_and_nothing_more(dr
     notice, elsewhere = announce(driver), areas.around(LAT + 0.1, LON, 100)
     texts(driver)
     notice = announce(driver, follows=notice.notice_id, shapes=elsewhere, correction=True)
-    [text] = texts(driver)
-    assert "Stengingen gjelder ikke Storgata 3" in text
+    [sms] = texts(driver)
+    assert "Stengingen gjelder ikke Storgata 3" in sms
     announce(driver, follows=notice.notice_id, shapes=elsewhere, kind="closure_cancelled")
     assert texts(driver) == []
 

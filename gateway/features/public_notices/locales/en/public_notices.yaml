@@ -27,6 +27,7 @@ notice_desk:
   needs_another_words: This notice affects public health. Ask a colleague on call or in the zone to read and publish it here.
   asked: "They have been sent an SMS, and we will call them in turn in five minutes. You can also call them yourself:"
   waits: "{by} wrote this notice, and someone else must publish it."
+  overtaken: A newer notice has been published, so this draft cannot be used. Read the new notice, and follow it up if something is missing.
   go_release: Read and publish
   next: Follow up
   correct: Correct the notice

@@ -29,5 +29,6 @@ subscription:
   ended: You are unsubscribed
   ended_words: We have deleted the subscription and will send no more alerts.
   reach: "Residents who will be alerted: {number}"
+  sending_time: "Sending takes about {minutes} min."
   not_offered: No residents get an SMS or a mail, because address alerts are off. Notify those affected in another way.
   no_area: No residents are alerted unless the area is drawn on the map.

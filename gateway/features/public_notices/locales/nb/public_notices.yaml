@@ -27,6 +27,7 @@ notice_desk:
   needs_another_words: Den gjelder folks helse. Be en kollega på vakt eller i sonen om å lese den her og publisere den.
   asked: 'De har fått SMS, og vi ringer dem etter tur om fem minutter. Du kan ringe selv:'
   waits: '{by} har skrevet meldingen, og en annen må publisere den.'
+  overtaken: En nyere melding er publisert, så dette utkastet kan ikke brukes. Les den nye meldingen, og følg den opp hvis noe mangler.
   go_release: Les og publiser
   next: Følg opp
   correct: Rett meldingen

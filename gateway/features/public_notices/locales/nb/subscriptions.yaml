@@ -29,5 +29,6 @@ subscription:
   ended: Du er meldt av
   ended_words: Vi har slettet påmeldingen og sender ikke flere varsler.
   reach: "Innbyggere som får varsel: {number}"
+  sending_time: "Utsendingen tar omtrent {minutes} min."
   not_offered: Ingen innbyggere får SMS eller e-post, siden adressevarsel ikke er slått på. De berørte må varsles på annen måte.
   no_area: Ingen innbyggere får varsel før området er tegnet på kartet.

@@ -27,6 +27,7 @@ notice_desk:
   needs_another_words: Ho gjeld helsa til folk. Be ein kollega på vakt eller i sona om å lese ho her og publisere ho.
   asked: 'Dei har fått SMS, og vi ringjer dei etter tur om fem minutt. Du kan ringje sjølv:'
   waits: '{by} har skrive meldinga, og ein annan må publisere ho.'
+  overtaken: Ei nyare melding er publisert, så dette utkastet kan ikkje brukast. Les den nye meldinga, og følg henne opp om noko manglar.
   go_release: Les og publiser
   next: Følg opp
   correct: Rett meldinga

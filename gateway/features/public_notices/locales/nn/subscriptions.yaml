@@ -29,5 +29,6 @@ subscription:
   ended: Du er meld av
   ended_words: Vi har sletta påmeldinga og sender ikkje fleire varsel.
   reach: "Innbyggjarar som får varsel: {number}"
+  sending_time: "Utsendinga tek om lag {minutes} min."
   not_offered: Ingen innbyggjarar får SMS eller e-post, sidan adressevarsel ikkje er slått på. Dei det gjeld, må varslast på annan måte.
   no_area: Ingen innbyggjarar får varsel før området er teikna på kartet.

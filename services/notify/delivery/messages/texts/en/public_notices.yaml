@@ -7,6 +7,7 @@ public_notice:
   still_off: "This does not concern the other shut-off ({areas}), which has its own notice."
   retracted: "We reported by mistake that the water was off."
   concerns: "This concerns the shut-off on {starts}."
+  moved_from: "The shut-off was announced for {starts}."
   still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
   ended_in: "This no longer applies to: {areas}."
   stopped: "You are unsubscribed, and will get no more alerts about the water."

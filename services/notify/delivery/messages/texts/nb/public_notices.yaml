@@ -7,6 +7,7 @@ public_notice:
   still_off: "Dette gjelder ikke den andre stengingen ({areas}), som har sin egen melding."
   retracted: "Vi meldte ved en feil at vannet var stengt."
   concerns: "Dette gjelder stengingen {starts}."
+  moved_from: "Stengingen var varslet til {starts}."
   still_boil: "Kokevarselet gjelder fortsatt: {areas}. Kok det du skal bruke til mat og drikke der."
   ended_in: "Dette gjelder ikke lenger: {areas}."
   stopped: "Du er meldt av, og får ikke flere varsler om vannet."

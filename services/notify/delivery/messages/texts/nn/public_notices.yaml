@@ -7,6 +7,7 @@ public_notice:
   still_off: "Dette gjeld ikkje den andre stenginga ({areas}), som har si eiga melding."
   retracted: "Vi melde ved ein feil at vatnet var stengt."
   concerns: "Dette gjeld stenginga {starts}."
+  moved_from: "Stenginga var varsla til {starts}."
   still_boil: "Kokevarselet gjeld framleis: {areas}. Kok det du skal bruke til mat og drikke der."
   ended_in: "Dette gjeld ikkje lenger: {areas}."
   stopped: "Du er meld av, og får ikkje fleire varsel om vatnet."

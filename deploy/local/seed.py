@@ -25,7 +25,7 @@ from deploy.local.demo.world import (
 )
 from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
 from services.chassis import clock
-from services.chassis.messages import Actor, Request
+from services.chassis.messages import Actor, Request, confirming
 from services.chassis.tokens import TokenSigner
 from services.identity.contract.operations.people import ImportPerson
 from services.identity.contract.types.enums import StaffRole
@@ -70,6 +70,9 @@ class Seed:
                     query, field = sending.reading(request, utility)
                     subject = await self.send(key, query, utility, audience)
                     request = sending.with_version(request, getattr(subject, field))
+                    continue
+                if confirmed := confirming(request, refusal.errors):
+                    request = confirmed
                     continue
                 waits = refusal.kind == "unavailable" or refusal.code in RETRYABLE_CODES
                 if not waits or clock.monotonic() > ends:

@@ -9,14 +9,21 @@ import threading
 
 from sqlalchemy import select
 
-from deploy.local.demo.sending import confirming
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.case import versions as case_versions
 from services.cases.contract.operations.drafts import SubmitCase
 from services.cases.contract.operations.publishing import RenewDraft
 from services.cases.model import Case, CaseParty, WorkOrder
 from services.chassis.db import transaction
-from services.chassis.messages import Actor, Confirmable, Edit, Refusal, Versioned, version_token
+from services.chassis.messages import (
+    Actor,
+    Confirmable,
+    Edit,
+    Refusal,
+    Versioned,
+    confirming,
+    version_token,
+)
 from services.identity.contract.operations.firms import ApproveFirm, RejectFirm
 from services.identity.firms import firm_record
 from services.notify.incidents import versions as incident_versions

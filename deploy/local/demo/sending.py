@@ -1,15 +1,14 @@
-"""Complete a refused demo request as its user would: read the subject, or confirm the questions."""
+"""Complete a refused demo request as its user would: read the subject for its version."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Any
 
 from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.operations.orders import GetOrder
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.rules import GetRules, SetRules
-from services.chassis.messages import Edit, FieldError, Query, Request
+from services.chassis.messages import Edit, Query, Request
 from services.documents.contract.operations.archive import GetArchiveSettings, SetArchiveSettings
 from services.documents.contract.operations.journal import (
     GetPublicJournalSettings,
@@ -48,11 +47,3 @@ def reading(request: Any, utility: str) -> tuple[Query[Any], str]:
 def with_version[R: Request[Any]](request: R, version: object) -> R:
     field = "seen" if isinstance(request, Edit) else "version_token"
     return request.model_copy(update={field: str(version)})
-
-
-def confirming[R: Request[Any]](request: R, errors: Sequence[FieldError]) -> R | None:
-    """Return the request with the questions confirmed; None unless the errors are all questions."""
-    asked = [each.facts.get("fingerprint") for each in errors]
-    if not asked or None in asked:
-        return None
-    return request.model_copy(update={"confirmed": [*vars(request)["confirmed"], *asked]})

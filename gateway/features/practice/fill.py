@@ -20,7 +20,7 @@ from services.cases.contract.types.zones import ZoneRange
 from services.chassis import clock
 from services.chassis.ids import new_id
 from services.chassis.logging import logger
-from services.chassis.messages import Request, Versioned
+from services.chassis.messages import Request, Versioned, confirming
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import CompleteUpload, StartUpload
 from services.documents.contract.parts import part_key
@@ -48,12 +48,18 @@ class _FictionalUser:
     token: str
 
     async def call[Reply: BaseModel](self, request: Request[Reply]) -> Reply:
-        """Call a service, retrying until it has consumed earlier events. Raises CallFailed."""
+        """Call a service, confirming its questions and retrying until it has consumed events.
+
+        Raises CallFailed.
+        """
         key = new_id()
         for _ in range(TRIES):
             try:
                 return await self.services.call(request, token=self.token, key=key, trace=key)
             except RemoteRefusal as refusal:
+                if confirmed := confirming(request, refusal.errors):
+                    request = confirmed
+                    continue
                 if refusal.code not in RETRY_CODES:
                     raise
             await asyncio.sleep(PAUSE_SECONDS)

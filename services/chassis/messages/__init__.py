@@ -5,7 +5,7 @@ from services.chassis.messages.addresses import Email, StoredEmail, ValidEmail
 from services.chassis.messages.editing import Edit, Partial, version_of, wire_json
 from services.chassis.messages.links import holds_link
 from services.chassis.messages.practice import is_practice, practice_code, utility_shown
-from services.chassis.messages.questions import Confirmable, Question
+from services.chassis.messages.questions import Confirmable, Question, confirming
 from services.chassis.messages.refusal import (
     AlreadyDone,
     Busy,
@@ -73,6 +73,7 @@ __all__ = [
     "ValidEmail",
     "VersionRequired",
     "Versioned",
+    "confirming",
     "events_exchange",
     "firm",
     "holds_link",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Annotated
 
@@ -26,6 +27,14 @@ class Confirmable(Message):
     @property
     def confirmed_keys(self) -> frozenset[str]:
         return frozenset(self.confirmed)
+
+
+def confirming[R: Message](request: R, errors: Sequence[FieldError]) -> R | None:
+    """Return the request with the questions confirmed; None unless the errors are all questions."""
+    asked = [each.facts.get("fingerprint") for each in errors]
+    if not asked or None in asked or not isinstance(request, Confirmable):
+        return None
+    return request.model_copy(update={"confirmed": [*request.confirmed, *asked]})
 
 
 @dataclass(frozen=True)

@@ -23,7 +23,7 @@ from deploy.local.demo.history.cluster import Cluster, Refused
 from deploy.local.demo.history.jobs import set_clock
 from deploy.local.output import echo
 from services.chassis.clock import OSLO
-from services.chassis.messages import Actor, Request
+from services.chassis.messages import Actor, Request, confirming
 from services.chassis.norway import add_working_days, at_local_time, start_of_day
 
 Story = Iterator[datetime]
@@ -112,7 +112,7 @@ class Script:
                     query, field = sending.reading(request, actor.utility)
                     version = getattr(cluster.call(query, actor, ""), field)
                     request = sending.with_version(request, version)
-                elif confirmed := sending.confirming(request, refusal.errors):
+                elif confirmed := confirming(request, refusal.errors):
                     request = confirmed
                 else:
                     raise

@@ -13,7 +13,7 @@ from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.operations.zones import SetZone
 from services.cases.contract.types.case import CasePage
-from services.chassis.messages import Nothing
+from services.chassis.messages import Nothing, Question
 from services.identity.contract.types.practice import PracticeCast
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.roster import ListRosters, SetRotation
@@ -29,7 +29,10 @@ async def test_the_trainee_is_on_call_from_yesterday_although_other_steps_are_re
 ):
     monkeypatch.setattr(fill, "PAUSE_SECONDS", 0)
     set_clock(datetime(2026, 9, 11, 4, tzinfo=UTC))
-    replies, reported = [RemoteRefusal("NotADutyOfficer", "invalid"), Nothing()], asyncio.Event()
+    question = RemoteRefusal("InvalidRequest", "invalid")
+    question.errors = [Question("shifts_change", "kari", key="asked").as_error()]
+    replies = [RemoteRefusal("NotADutyOfficer", "invalid"), question, Nothing()]
+    reported = asyncio.Event()
     bus.answer(SetZone, RemoteRefusal("InvalidRequest", "invalid"))
     bus.answer(ListRosters, Rosters.model_construct(rotations_version="1"))
     bus.answer(SetRotation, lambda _: replies.pop(0))
@@ -39,7 +42,8 @@ async def test_the_trainee_is_on_call_from_yesterday_although_other_steps_are_re
         PracticeCast(utility="ovelse", player_id="kari", **tokens)
     )
     await asyncio.wait_for(reported.wait(), 30)
-    assert [each.request.begins_on for each in bus.of(SetRotation)] == [date(2026, 9, 10)] * 2
+    assert [each.request.begins_on for each in bus.of(SetRotation)] == [date(2026, 9, 10)] * 3
+    assert bus.of(SetRotation)[-1].request.confirmed == ["asked"]
     assert len(bus.of(SetZone)) == 1, "a permanent refusal is not retried"
 
 

@@ -76,6 +76,7 @@ nav:
       - Reports: behaviour/reports.md
   - Duty centre:
       - Emergencies: behaviour/emergencies.md
+      - Rotations: behaviour/rotations.md
       - Shut-offs and alerts to residents: shut-offs.md
   - Archive:
       - Files and the journal: behaviour/journal.md

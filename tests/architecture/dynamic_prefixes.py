@@ -126,6 +126,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "owner_next.": "ends with what the owner can do next",
         "completeness.": "ends with whether all items are answered",
         "hazard.": "ends with a danger that the reporter ticked",
+        "rotation_effect.": "ends with what a change of rotation means for a person",
         "in_return.": "ends with the message about a swap of shifts",
         "issue_state.": "ends with how a reported fault of the portal stands",
         "outcome.": "ends with the decision's outcome",

@@ -30,7 +30,6 @@ docs/behaviour/emergencies.md:
   Planned work lasts 30 days: services.cases.sites.rules:USUAL_DURATION
   overrun by 14 days: services.cases.sites.rules:OVERRUN
   delivered in the last two years: services.cases.sites.rules:SURVEY_AGE
-  shifts in the next two days: services.notify.on_call.roster_changes:SOON
   the leader after ten minutes: services.notify.incidents.drills:ESCALATE_AFTER
   90 seconds for batched: services.notify.lifeline.policy:GRACE_GATHERED
   covers eight weeks: services.notify.on_call.phone_schedule:HORIZON

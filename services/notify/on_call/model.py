@@ -29,16 +29,23 @@ class OnCallPhones(Base):
 
 
 class DutyRotation(Base):
-    """A rotation: people who take turns on an on-call tier until its next rotation starts."""
+    """A rotation: people who take turns on an on-call tier until its next rotation starts.
+
+    A removed or replaced rotation is retained, because past shifts are computed from it.
+    """
 
     __tablename__ = "duty_rotation"
+    __table_args__ = (Index("ix_duty_rotation_utility", "utility"),)
 
-    utility: Mapped[str] = mapped_column(primary_key=True)
-    line: Mapped[Line] = mapped_column(Text, primary_key=True)
-    begins_on: Mapped[date] = mapped_column(primary_key=True)
+    id: Mapped[SortedId] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    line: Mapped[Line] = mapped_column(Text)
+    begins_on: Mapped[date]
     hand_over: Mapped[time]
     days: Mapped[int]
     people: Mapped[list[Any]]
+    saved_at: Mapped[datetime | None]
+    removed_at: Mapped[datetime | None]
 
 
 class DutyOverride(Base):

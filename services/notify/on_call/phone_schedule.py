@@ -8,6 +8,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
 from services.notify.contract.events.on_call import OnCallChanged, PhonesFrom
 from services.notify.directory import store as contacts
+from services.notify.on_call.rules.roster import Roster
 from services.notify.on_call.store import phones as on_call
 from services.notify.on_call.store import roster
 
@@ -25,13 +26,14 @@ def publish(work: Work, utility: str) -> None:
         return
     roster.lock(work.session, utility)
     until = work.now + HORIZON
-    shifts = _shifts(work, utility, until)
+    plan = roster.roster(work.session, utility, work.now)
+    shifts = _shifts(work, utility, plan, until)
     told_until = until if shifts else None
     revision = on_call.next_revision(work.session, utility, told_until, work.now)
     phones = on_call.phones(work.session, utility)
-    rotations = roster.list_rotations(work.session, utility, work.now.date())
+    rotations = (each for line in plan.lines for each in plan.planned(line, work.now))
     people = {person for each in rotations for person in each.people}
-    people |= {each.person_id for each in roster.list_overrides(work.session, utility, work.now)}
+    people |= {each.person for overrides in plan.overrides.values() for each in overrides}
     owners = (contacts.staff_by_mobile(work.session, utility, phone) for phone in phones)
     people |= {each.person_id for each in owners if each}
     changed = OnCallChanged(
@@ -46,9 +48,8 @@ def publish_for_person(work: Work, person_id: str) -> None:
         publish(work, utility)
 
 
-def _shifts(work: Work, utility: str, until: datetime) -> list[PhonesFrom]:
+def _shifts(work: Work, utility: str, plan: Roster, until: datetime) -> list[PhonesFrom]:
     """Return the on-call phones from now and from each shift change, ending with an empty entry."""
-    plan = roster.roster(work.session, utility, work.now)
     if not plan.lines:
         return []
     mobiles = contacts.mobiles_on_duty(work.session, utility)

@@ -37,3 +37,17 @@ def test_critical_incidents_must_be_called(new_tab):
     officer.submit("", {"minutes-0": "3", "calls-0": "no"}, "#plan-1")
     assert "Ved kritiske hendelser må vi alltid ringe" in officer.text(".summary")
     assert officer.value("minutes-0", "#plan-1") == "3"
+
+
+def test_saving_and_removing_a_rotation_ask_first(new_tab):
+    officer, form = new_tab("duty", "/vaktplan"), "form[action='/vaktplan/turnus']"
+    officer.one("#p-0 option:-soup-contains(Birgit)")["selected"] = ""
+    officer.submit("", {"line": "first", "begins_on": str(in_days(300))}, form)
+    assert "Birgit Bakvakt får vakt fra" in officer.text(f"details[open] {form}")
+    assert "Dagfinn Døgnvakt mister vakt fra" in officer.text(form)
+    officer.submit("", {"confirmed": True}, form)
+
+    remove = f"form[action$=fjern]:has([name=begins_on][value='{in_days(300)}'])"
+    officer.press(within=remove)
+    assert "Birgit Bakvakt mister vakt fra" in officer.text(f"details[open] details[open] {remove}")
+    assert not officer.submit("", {"confirmed": True}, remove).all(remove)

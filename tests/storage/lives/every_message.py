@@ -60,6 +60,7 @@ from tests.storage.notify.incidents.test_incidents import report
 from tests.storage.notify.public_notices.residents import asking
 from tests.storage.notify.seminars.builders import plan
 from tests.support import seeded
+from tests.support.attentive import SURE
 
 AFTER_THE_WORK = {
     "approval": {"meaning": "work_done"},
@@ -110,7 +111,7 @@ class Office:
         ask(SignUpForSeminar(slug=self.seminar, slot=1, headcount=1), self.worker)
         turns = {"begins_on": clock.today() - timedelta(days=1), "hand_over": "08:00", "days": 7}
         for line, holder in (("first", clerk), ("second", colleague), ("leader", colleague)):
-            ask(SetRotation(line=line, people=[holder.user_id], **turns), holder)
+            ask(SetRotation(line=line, people=[holder.user_id], confirmed=SURE, **turns), holder)
         fallback = {"phones": [self._mobile_of(clerk), self._mobile_of(colleague)]}
         ask(SetOnCall(utility=self.utility, on_call=fallback), colleague)
         self.swaps = [
@@ -220,6 +221,7 @@ class Office:
             drills.begin(work, self.utility, work.now)
             untaken = select(Incident).filter_by(utility=self.utility, state="reported")
             drills.page_leaders(work, work.session.scalars(untaken).all())
+        next_week = {"begins_on": clock.today() + timedelta(7), "hand_over": "08:00", "days": 7}
         for request in (
             *(
                 swaps.AnswerSwap(swap_id=swap.swap_id, answer=answer)
@@ -228,6 +230,7 @@ class Office:
             swaps.AskSwap(person_id=clerk.user_id, **self._shift("second", 6)),
             MakeOverride(person_id=clerk.user_id, **self._shift("leader", 8)),
             MakeOverride(person_id=colleague.user_id, **self._shift("first", 10)),
+            SetRotation(line="first", people=[colleague.user_id], confirmed=SURE, **next_week),
         ):
             with suppress(Refusal):  # a former officer cannot be asked or given a shift
                 ask(request, colleague)

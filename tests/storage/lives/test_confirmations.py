@@ -38,9 +38,11 @@ from services.notify.contract.operations.public_notices import (
     WritePublicNotice,
 )
 from services.notify.contract.operations.reporting import WriteDownReport
+from services.notify.contract.operations.roster import SetRotation
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.other_cases import PLACE, TO, days
 from tests.storage.lives.project import REVERSAL
+from tests.storage.lives.test_holdings import hire
 from tests.storage.lives.test_water_left_off import publish, reported
 from tests.storage.lives.town import ORGNRS, ROLES
 from tests.support.attentive import SURE
@@ -375,8 +377,17 @@ def translation_unchanged(life):
         yield ChangeStandardText(text_id=before.text_id, **content, seen=before.version)
 
 
+def shifts_change(life):
+    officer = hire(
+        life.town, "vakt@liv.example", mobile="+4790000301", staff_roles=["duty_officer"]
+    )
+    turns = {"hand_over": time(8), "days": 7, "people": [officer.person_id]}
+    for count in (-1, 3):
+        yield SetRotation(line="first", begins_on=days(count), **turns)
+
+
 QUESTIONS = [
-    *(turn_on_shifted, far_away, translation_unchanged),
+    *(turn_on_shifted, far_away, translation_unchanged, shifts_change),
     *(period_has_ended, postcode_missing, names_protected, replaces_redacted),
     *(reversal_appealed, not_granted, orders_cancelled, approval_is_lost, case_held),
     *(question_open, far_ahead, short_notice, somebody_comes, odd_time, longer_outage, area),

@@ -100,7 +100,7 @@ AUDIENCES = {
     "holder": """cases_given cases_taken caseworker_chosen caseworker_replaced colleague_mentioned
         digest incident_not_taken_over incident_taken_over opinion_overdue
         opinion_request_withdrawn opinion_requested shift_given shift_taken stand_in_began
-        swap_accepted swap_asked swap_declined""",
+        shift_rotation_changed swap_accepted swap_asked swap_declined""",
     # The person's own matter, for as long as they have an account.
     "account": "issue_answered",
     # The address in the event or request, which needs no right.

@@ -16,6 +16,7 @@ from services.notify.contract.operations.roster import SetRotation
 from tests.journeys.visitor import PASSWORD
 from tests.storage.lives.test_holdings import WORKER, hire
 from tests.storage.lives.town import ORGNRS, UTILITY
+from tests.support.attentive import SURE
 
 LOGIN = {"utility": UTILITY, "portal": "contractor", "email": WORKER}
 
@@ -41,12 +42,12 @@ def test_the_last_administrator_and_people_with_shifts_stay_active(life):
     ]
     hire(town, "second@liv.example", firm_orgnr=ORGNRS["b"], firm_roles=["firm_admin"])
     next_year = {"begins_on": clock.today() + timedelta(days=300), "hand_over": "08:00", "days": 7}
-    town.call("staff", SetRotation(line="first", people=officers[:1], **next_year))
+    town.call("staff", SetRotation(line="first", people=officers[:1], confirmed=SURE, **next_year))
 
     inactive = rest(town)
     assert inactive - {"b", "second"} == {"fitter", "approver", "idle"}
     assert len(inactive & {"b", "second"}) == 1, "one of a firm's two administrators remains"
-    assert town.mail_to("rostered@liv.example") == []
+    assert [x for x in town.mail_to("rostered@liv.example") if "Turnusen er endret" not in x] == []
 
 
 def test_a_deactivated_user_is_told_so_and_how_to_return(life):

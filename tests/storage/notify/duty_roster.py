@@ -19,6 +19,7 @@ from services.notify.contract.types.on_call import DutyLine, OnCall
 from services.notify.contract.types.roster import Rosters
 from tests.storage.notify.driver import UTILITY, Driver
 from tests.storage.notify.incidents.test_incidents import SEED, escalate, report
+from tests.support.attentive import SURE
 
 ADA, BIRK, CATO = "+4799900021", "+4799900022", "+4799900023"
 MOBILES = {"ada": ADA, "birk": BIRK, "cato": CATO}
@@ -85,6 +86,7 @@ def rotate(driver: Driver, line: DutyLine, *people: str, begins: datetime, days:
             hand_over=begins.time().replace(tzinfo=None),
             days=days,
             people=list(people),
+            confirmed=SURE,
         ),
         officer("ada"),
     )

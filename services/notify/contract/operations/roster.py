@@ -6,7 +6,7 @@ from datetime import date
 
 from pydantic import AwareDatetime, Field
 
-from services.chassis.messages import SAME_VALUES, Command, Edit, Nothing, Query, staff
+from services.chassis.messages import SAME_VALUES, Command, Confirmable, Edit, Nothing, Query, staff
 from services.chassis.norway import Instant
 from services.notify.contract.roles import DUTY
 from services.notify.contract.types.on_call import DutyLine, Watches
@@ -36,11 +36,13 @@ class ListOwnShifts(Query[Watches]):
     before: AwareDatetime
 
 
-class SetRotation(NewRotation, Edit[RotationView]):
-    """Set an on-call tier's rotation from a date, replacing any that starts on that date.
+class SetRotation(NewRotation, Edit[RotationView], Confirmable):
+    """Set an on-call tier's rotation from a date, or from now if its start has passed.
 
-    People whose upcoming shifts change are notified. `seen` is `Rosters.rotations_version`. Raises
-    NotADutyOfficer, Overtaken.
+    It replaces a rotation with the same date, and any with a later date that has started. Past
+    shifts are unchanged. If other shifts change, the request must be confirmed, and the people
+    concerned are notified. `seen` is `Rosters.rotations_version`. Raises NotADutyOfficer,
+    Overtaken.
     """
 
     access = staff(*DUTY)
@@ -49,10 +51,11 @@ class SetRotation(NewRotation, Edit[RotationView]):
     line: DutyLine
 
 
-class RemoveRotation(Edit[Nothing]):
+class RemoveRotation(Edit[Nothing], Confirmable):
     """Remove a rotation, so that the previous one continues.
 
-    Notifications and `seen` work as in `SetRotation`. Raises RosterEntryNotFound, Overtaken.
+    Past shifts, questions, notifications and `seen` work as in `SetRotation`. Raises
+    RosterEntryNotFound, Overtaken.
     """
 
     access = staff(*DUTY)

@@ -36,6 +36,7 @@ pending: Vannet er stengt nå.
 gone: Nordre Rørservice AS
 gone_orgnr: 314 007 913
 in_return: ""
+effects: {nb: Du har vakten fra 12. mars kl. 08.00 til 13. mars kl. 08.00., nn: Du har vakta frå 12. mars kl. 08.00 til 13. mars kl. 08.00., en: You have the shift from 12 March at 08:00 to 13 March at 08:00.}
 inviter: Ada Rørvik
 items: {nb: 1. Vis hvor ledningen går., nn: 1. Vis kvar leidningen går., en: 1. Show where the pipe runs.}
 kind: {nb: Stenge vann, nn: Stengje vatn, en: Shut off the water}

@@ -7,7 +7,6 @@ from datetime import timedelta
 from typing import Any
 
 from services.chassis import ids
-from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Nothing
 from services.notify.contract.errors import BadInterval, NotADutyOfficer, RosterEntryNotFound
@@ -29,8 +28,8 @@ from services.notify.contract.types.roster import (
 )
 from services.notify.on_call import phone_schedule
 from services.notify.on_call.model import DutyOverride, DutyRotation
-from services.notify.on_call.roster_changes import notify_change, notify_rotation_change
-from services.notify.on_call.rules.roster import LINES, Roster, flaws
+from services.notify.on_call.roster_changes import announce_rotation_change, notify_change
+from services.notify.on_call.rules.roster import LINES, Line, Rotation, flaws
 from services.notify.on_call.store import escalation, phones, roster
 from services.notify.on_call.views import People, duty_officers, swap_view, watch, with_former
 
@@ -44,12 +43,12 @@ def list_rosters(request: ListRosters, work: Work) -> Rosters:
     plan = roster.roster(session, utility, now)
     until = now + timedelta(weeks=request.weeks)
     shifts = {line: plan.shifts(line, now, until) for line in LINES if plan.lines}
-    rotations = roster.list_rotations(session, utility, now.astimezone(OSLO).date())
+    rotations = {line: plan.planned(line, now) for line in LINES}
     overrides = roster.list_overrides(session, utility, now)
     swaps = roster.list_swaps(session, utility, now)
     named = [
         *(shift.person for found in shifts.values() for shift in found),
-        *(person for row in rotations for person in row.people),
+        *(person for found in rotations.values() for each in found for person in each.people),
         *(row.person_id for row in overrides),
         *(person for row in swaps for person in (row.asked_by, row.asked)),
     ]
@@ -60,7 +59,7 @@ def list_rosters(request: ListRosters, work: Work) -> Rosters:
         items=[
             RosterView(
                 roster_id=line,
-                rotations=[_rotation(row, known) for row in rotations if row.line == line],
+                rotations=[_rotation(each, known) for each in rotations[line]],
                 overrides=[_override(row, known) for row in overrides if row.line == line],
                 shifts=[watch(line, shift, known) for shift in shifts.get(line, ())],
             )
@@ -104,25 +103,27 @@ def set_rotation(request: SetRotation, work: Work) -> RotationView:
     if abs(request.begins_on - work.now.date()) > FURTHEST:
         raise InvalidRequest(errors=[FieldError(field="begins_on", code="date_invalid")])
     known = _duty_officers(work, request.people)
-    before = _lock(request, work)
-    turns = {name: value for name, value in request if name != "seen"}
-    row = work.session.merge(DutyRotation(utility=work.actor.utility, **turns))
+    new = DutyRotation(
+        id=ids.new_id(),
+        utility=work.actor.utility,
+        saved_at=work.now,
+        **{name: value for name, value in request if name not in ("seen", "confirmed")},
+    )
+    rotation = roster.as_rotation(new)
+    rows = _lock_rotations(work, request.line)
+    replaced = [row for row in rows if rotation.replaces(roster.as_rotation(row), work.now)]
+    _change_rotations(request, work, replaced, new)
     work.record("rotation_set", chain=_chain(work), facts=_facts(request))
-    _publish_schedule(work)
-    notify_rotation_change(work, before, request.line)
-    return _rotation(row, known)
+    return _rotation(rotation, known)
 
 
 def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
-    roster.lock(work.session, work.actor.utility)
-    row = roster.get_rotation(work.session, work.actor.utility, request.line, request.begins_on)
-    if row is None:
+    rows = _lock_rotations(work, request.line)
+    removed = [row for row in rows if row.begins_on == request.begins_on]
+    if not removed:
         raise RosterEntryNotFound
-    before = _lock(request, work)
-    work.session.delete(row)
+    _change_rotations(request, work, removed)
     work.record("rotation_removed", chain=_chain(work), facts=_facts(request))
-    _publish_schedule(work)
-    notify_rotation_change(work, before, request.line)
     return Nothing()
 
 
@@ -173,15 +174,30 @@ def remove_override(request: RemoveOverride, work: Work) -> Nothing:
     return Nothing()
 
 
-def _lock(request: SetRotation | RemoveRotation, work: Work) -> Roster:
-    """Lock and return the roster. Raises Overtaken if it changed since the caller read it."""
+def _lock_rotations(work: Work, line: Line) -> list[DutyRotation]:
+    """Lock the roster and return the tier's rotations."""
     roster.lock(work.session, work.actor.utility)
+    return [x for x in roster.list_rotations(work.session, work.actor.utility) if x.line == line]
+
+
+def _change_rotations(
+    request: SetRotation | RemoveRotation,
+    work: Work,
+    ended: Iterable[DutyRotation],
+    *added: DutyRotation,
+) -> None:
+    """End and add rotations as of now. Raises Overtaken if the caller has not seen the latest."""
     request.ensure_newest(roster.rotations_version(work.session, work.actor.utility))
-    return roster.roster(work.session, work.actor.utility, work.now)
+    before = roster.roster(work.session, work.actor.utility, work.now)
+    for row in ended:
+        row.removed_at = work.now
+    work.session.add_all(added)
+    _publish_schedule(work)
+    announce_rotation_change(work, before, request.line)
 
 
 def _facts(request: SetRotation | RemoveRotation) -> dict[str, Any]:
-    return request.model_dump(mode="json", exclude={"seen"})
+    return request.model_dump(mode="json", exclude={"seen", "confirmed"})
 
 
 def _chain(work: Work) -> str:
@@ -201,12 +217,12 @@ def _duty_officers(work: Work, wanted: Iterable[str]) -> People:
     return known
 
 
-def _rotation(row: DutyRotation, known: People) -> RotationView:
+def _rotation(rotation: Rotation, known: People) -> RotationView:
     return RotationView(
-        begins_on=row.begins_on,
-        hand_over=row.hand_over,
-        days=row.days,
-        people=[known[person] for person in row.people],
+        begins_on=rotation.begins_on,
+        hand_over=rotation.hand_over,
+        days=rotation.days,
+        people=[known[person] for person in rotation.people],
     )
 
 

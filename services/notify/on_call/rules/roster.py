@@ -5,10 +5,10 @@ At every instant, each tier has exactly one holder or an explicit gap.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
-from itertools import chain, combinations, zip_longest
+from itertools import chain, combinations, pairwise
 from typing import Literal
 
 from services.chassis.clock import OSLO
@@ -31,6 +31,10 @@ class Rotation:
     """The length of a shift in days: 1 or 7."""
     people: tuple[str, ...]
     """Person ids in shift order; empty if the tier is unstaffed."""
+    saved_at: datetime | None = None
+    """The rotation gives no shifts before this time, if it is known."""
+    removed_at: datetime | None = None
+    """When the rotation was removed or replaced. Its earlier shifts remain."""
 
     @property
     def begins_at(self) -> datetime:
@@ -46,6 +50,10 @@ class Rotation:
         today = at.astimezone(OSLO).date()
         before_hand_over = at < at_local_time(today, self.hand_over)
         return ((today - self.begins_on).days - before_hand_over) // self.days
+
+    def replaces(self, other: Rotation, now: datetime) -> bool:
+        """Return whether saving this rotation ends `other`, which would otherwise hide it."""
+        return self.begins_on == other.begins_on or self.begins_at < other.begins_at <= now
 
 
 @dataclass(frozen=True)
@@ -89,12 +97,19 @@ class Roster:
         """The tiers that have a rotation or an override."""
         return [line for line in LINES if self.rotations.get(line) or self.overrides.get(line)]
 
+    def planned(self, line: Line, now: datetime) -> list[Rotation]:
+        """Return the tier's running rotation and those that will follow it, in order."""
+        saved = [each for each in self.rotations.get(line, ()) if each.removed_at is None]
+        running = _running(saved, now)
+        found = (each for each in saved if each is running or each.begins_at > now)
+        return sorted(found, key=lambda each: each.begins_on)
+
     def shifts(self, line: Line, start: datetime, end: datetime) -> list[Shift]:
         """Return contiguous shifts, including gaps, for a tier and period.
 
         The newest override wins.
         """
-        found = list(_turns(self.rotations.get(line, ()), start, end))
+        found = turns(self.rotations.get(line, ()), start, end)
         for override in self.overrides.get(line, ()):
             found = _taken_over(found, override)
         return found
@@ -132,23 +147,35 @@ class Roster:
         ]
 
 
-def _turns(rotations: Sequence[Rotation], start: datetime, end: datetime) -> Iterator[Shift]:
-    """Yield the shifts that the rotations produce, clipped to the period."""
-    ordered = sorted(rotations, key=lambda each: each.begins_at)
-    at = start
-    for rotation, following in zip_longest(ordered, ordered[1:]):
-        until = min(following.begins_at, end) if following else end
-        if at < min(rotation.begins_at, end):
-            yield Shift(at, min(rotation.begins_at, end), None)
-            at = rotation.begins_at
+def _running(rotations: Iterable[Rotation], at: datetime) -> Rotation | None:
+    """Return the last rotation to have started, of those that were saved at that time."""
+    begun = (
+        each
+        for each in rotations
+        if each.begins_at <= at and (each.saved_at or at) <= at
+        if each.removed_at is None or at < each.removed_at
+    )
+    return max(begun, key=lambda each: each.begins_on, default=None)
+
+
+def turns(rotations: Sequence[Rotation], start: datetime, end: datetime) -> list[Shift]:
+    """Return the shifts that the rotations produce, clipped to the period."""
+    changes = {at for x in rotations for at in (x.begins_at, x.saved_at, x.removed_at) if at}
+    found: list[Shift] = []
+    for since, until in pairwise([start, *sorted(x for x in changes if start < x < end), end]):
+        rotation, at = _running(rotations, since), since
         while at < until:
-            turn = rotation.turn_at(at)
-            person = rotation.people[turn % len(rotation.people)] if rotation.people else None
-            ends_at = min(rotation.begins(turn + 1), until) if person else until
-            yield Shift(at, ends_at, person)
-            at = ends_at
-    if at < end:
-        yield Shift(at, end, None)
+            shift, is_hand_over = Shift(at, until, None), False
+            if rotation and rotation.people:
+                turn = rotation.turn_at(at)
+                person = rotation.people[turn % len(rotation.people)]
+                shift = Shift(at, min(rotation.begins(turn + 1), until), person)
+                is_hand_over = at == rotation.begins(turn)
+            if found and found[-1].person == shift.person and not is_hand_over:
+                shift = replace(found.pop(), ends_at=shift.ends_at)
+            found.append(shift)
+            at = shift.ends_at
+    return found
 
 
 def _taken_over(shifts: list[Shift], override: Override) -> list[Shift]:

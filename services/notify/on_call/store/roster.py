@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
-from datetime import date, datetime
+from datetime import datetime
 
 from sqlalchemy import func, literal, select
 from sqlalchemy.dialects.postgresql import JSONB
@@ -17,40 +17,32 @@ from services.notify.on_call.rules.roster import Line, Override, Roster, Rotatio
 
 
 def roster(session: Session, utility: str, since: datetime) -> Roster:
-    """Load the utility's roster, omitting overrides that ended before `since`."""
+    """Load the utility's roster, omitting rotations and overrides that ended before `since`."""
     rotations: defaultdict[Line, list[Rotation]] = defaultdict(list)
-    for row in session.scalars(select(DutyRotation).where(DutyRotation.utility == utility)):
-        turns = Rotation(row.begins_on, row.hand_over, row.days, tuple(row.people))
-        rotations[row.line].append(turns)
+    applies = DutyRotation.removed_at.is_(None) | (DutyRotation.removed_at > since)
+    for row in session.scalars(select(DutyRotation).filter_by(utility=utility).where(applies)):
+        rotations[row.line].append(as_rotation(row))
     overrides: defaultdict[Line, list[Override]] = defaultdict(list)
     for each in list_overrides(session, utility, since):
         overrides[each.line].append(Override(each.starts_at, each.ends_at, each.person_id))
     return Roster(rotations, overrides)
 
 
-def list_rotations(session: Session, utility: str, today: date) -> list[DutyRotation]:
-    """Return the current and future rotations, by tier and start date."""
-    rows = session.scalars(
-        select(DutyRotation)
-        .where(DutyRotation.utility == utility)
-        .order_by(DutyRotation.line, DutyRotation.begins_on)
-    ).all()
-    begun = {row.line: row.begins_on for row in rows if row.begins_on <= today}
-    return [row for row in rows if row.begins_on >= begun.get(row.line, row.begins_on)]
+def as_rotation(row: DutyRotation) -> Rotation:
+    people = tuple(row.people)
+    return Rotation(row.begins_on, row.hand_over, row.days, people, row.saved_at, row.removed_at)
+
+
+def list_rotations(session: Session, utility: str) -> Sequence[DutyRotation]:
+    """Return the rotations of all tiers that have not been removed or replaced."""
+    return session.scalars(select(DutyRotation).filter_by(utility=utility, removed_at=None)).all()
 
 
 def rotations_version(session: Session, utility: str) -> str:
     """Return a version hash of the rotations of all tiers."""
-    rows = session.scalars(select(DutyRotation).where(DutyRotation.utility == utility))
+    rows = list_rotations(session, utility)
     planned = {f"{row.line} {row.begins_on}": [row.hand_over, row.days, row.people] for row in rows}
     return version_of(planned)
-
-
-def get_rotation(
-    session: Session, utility: str, line: Line, begins_on: date
-) -> DutyRotation | None:
-    """Return the tier's rotation that starts on the given date, or None."""
-    return session.get(DutyRotation, (utility, line, begins_on))
 
 
 def list_overrides(session: Session, utility: str, since: datetime) -> Sequence[DutyOverride]:
@@ -102,7 +94,7 @@ def names(session: Session, people: Collection[str]) -> dict[str, str]:
 def utilities_of(session: Session, person_id: str, since: datetime) -> list[str]:
     """Return the utilities whose roster includes the person."""
     rotating = select(DutyRotation.utility).where(
-        DutyRotation.people.op("@>")(literal([person_id], JSONB))
+        DutyRotation.people.op("@>")(literal([person_id], JSONB)), DutyRotation.removed_at.is_(None)
     )
     standing_in = select(DutyOverride.utility).where(
         DutyOverride.person_id == person_id, DutyOverride.ends_at > since

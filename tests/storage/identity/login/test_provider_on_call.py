@@ -22,6 +22,7 @@ from tests.storage.identity.provider import SIRI, Provider, recheck, set_secret
 from tests.storage.notify import driver as notify_driver
 from tests.storage.notify.duty_roster import RESERVE, in_hours, officer
 from tests.storage.notify.incidents.test_incidents import report
+from tests.support.attentive import SURE
 
 pytestmark = pytest.mark.slow
 
@@ -91,5 +92,6 @@ def _put_on_call(notify: notify_driver.Driver, person_id: str) -> None:
         hand_over=began.time().replace(tzinfo=None),
         days=1,
         people=[person_id],
+        confirmed=SURE,
     )
     notify.request(rotation, officer(person_id, BERGEN))

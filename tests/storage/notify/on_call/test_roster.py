@@ -9,6 +9,7 @@ import pytest
 from services.chassis import clock
 from services.chassis.clock import OSLO
 from services.chassis.db.transaction import begin
+from services.chassis.i18n import show_datetime
 from services.chassis.messages import Actor
 from services.notify.contract.events.on_call import OnCallChanged
 from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
@@ -41,6 +42,7 @@ from tests.storage.notify.duty_roster import (
     rotate,
 )
 from tests.storage.notify.incidents.test_incidents import REFERENCE, report
+from tests.support.attentive import SURE, sure
 
 pytestmark = pytest.mark.slow
 
@@ -135,17 +137,19 @@ def test_both_officers_are_notified_of_an_override_and_its_removal(roster: Drive
     assert (to, "Ada har den" in words) == (BIRK, True), "whoever did it knows"
 
 
-def test_officers_with_upcoming_shifts_are_notified_of_a_new_rotation(roster: Driver) -> None:
+def test_a_change_of_rotation_is_notified_and_logged(roster: Driver) -> None:
     now = in_hours(0).astimezone(OSLO)
     rotate(roster, "second", "birk", begins=now - HOUR, days=7)
     texts = last_texts(roster)
     assert texts.keys() == {BIRK, CATO}
-    assert texts[BIRK].startswith("Du har bakvakten fra")
-    assert texts[CATO].startswith("Du har ikke lenger bakvakten fra")
+    assert texts[BIRK].startswith("Ada har endret turnusen. Du har bakvakten fra")
+    assert f"til {show_datetime(now - HOUR + 7 * DAY)}." in texts[BIRK], "not Cato's daily shift"
+    assert "Du har ikke lenger bakvakten fra" in texts[CATO]
     rotate(roster, "second", "cato", begins=now + 9 * DAY)
-    assert last_texts(roster) == {}, "what is planned further ahead is read in the roster"
-    roster.request(RemoveRotation(line="second", begins_on=(now - HOUR).date()), officer("ada"))
-    assert last_texts(roster)[CATO].startswith("Du har bakvakten fra")
+    assert last_texts(roster).keys() == {BIRK, CATO}
+    gone = RemoveRotation(line="second", begins_on=(now - HOUR).date(), confirmed=SURE)
+    roster.request(gone, officer("ada"))
+    assert "Du har bakvakten fra" in last_texts(roster)[CATO]
     *_, (_, planned), removed = roster.audit_log("rotation")
     assert (planned["line"], planned["people"], planned["days"]) == ("second", ["cato"], 1)
     assert planned["begins_on"] == f"{(now + 9 * DAY).date()}"
@@ -160,13 +164,13 @@ def test_stale_rotation_update_is_rejected(roster: Driver) -> None:
     turns = SetRotation(
         line="leader", begins_on=clock.today(), hand_over=time(8), days=7, people=["ada"], seen=seen
     )
-    roster.request(turns, officer("ada"))
+    roster.request(sure(turns), officer("ada"))
     late = turns.model_copy(update={"people": ["birk"]})
     gone = RemoveRotation(line="leader", begins_on=clock.today(), seen=seen)
     for request in (late, gone):
         assert roster.refused(request, officer("birk")) == "Overtaken"
     newest = {"seen": first_shifts(roster).rotations_version}
-    roster.request(late.model_copy(update=newest), officer("birk"))
+    roster.request(sure(late).model_copy(update=newest), officer("birk"))
 
 
 def test_gaps_and_double_bookings_are_shown_weeks_ahead(roster: Driver) -> None:
@@ -248,6 +252,7 @@ def test_shifts_are_republished_before_the_lifelines_copy_runs_out(roster: Drive
 
 
 def test_calendar_feed_lists_own_shifts_in_full(roster: Driver) -> None:
+    roster.later(hours=48)
     request = ListOwnShifts(after=in_hours(0), before=in_hours(60))
     own = roster.request(request, officer("ada")).items
     assert [each.line for each in own] == ["first", "first"]
@@ -309,6 +314,7 @@ def test_next_holder_and_unreachable_officers_are_found_eight_weeks_ahead(
 ) -> None:
     know(roster, "ada", person_id="dag", mobile="+4799900024")
     rotate(roster, "second", "dag", begins=in_hours(days * 24).astimezone(OSLO))
+    last_texts(roster)
     following = roster.request(GetOnCall(), officer("ada")).next
     assert ("second" in [each.line for each in following]) == is_near
     know(roster, "ada", 2, person_id="dag", mobile=None)

@@ -24,6 +24,7 @@ from services.notify.contract.operations.roster import SetRotation
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from tests.storage.notify.case_events import happened
 from tests.storage.notify.driver import CODE, SYSTEM, UTILITY, Driver, code_issued, staff
+from tests.support.attentive import SURE
 
 PRACTICE = "ovingsvann-0123456789ab"
 PLAYER = staff("duty_officer", utility=PRACTICE)
@@ -71,7 +72,9 @@ def practising(driver: Driver) -> Driver:
     driver.consume(player, utility=PRACTICE)
     begins_on, hand_over = clock.today() - timedelta(days=1), "08:00"
     turns = {"begins_on": begins_on, "hand_over": hand_over, "days": 7, "people": ["vakt"]}
-    driver.request(SetRotation.model_validate({"line": "first", **turns}), PLAYER)
+    driver.request(
+        SetRotation.model_validate({"line": "first", "confirmed": SURE, **turns}), PLAYER
+    )
     driver.request(report(PRACTICE, "A-222222"))
     driver.consume(code_issued(), utility=PRACTICE)
     driver.deliver()

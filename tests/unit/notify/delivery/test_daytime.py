@@ -86,6 +86,7 @@ def test_only_security_and_on_call_messages_are_sent_at_night() -> None:
         "public_notice_alert",  # held until morning before it is queued, unless it is urgent
         "report_received",
         "report_taken",
+        "shift_rotation_changed",
         "shift_given",
         "shift_taken",
         "shift_unmanned",

@@ -33,6 +33,7 @@ sent_message:
   incident_taken_over: Incident taken over
   incident_handed_on: Request to take over an incident
   notice_waits: Public notice awaiting release
+  shift_rotation_changed: Rotation changed
   shift_given: Shift assigned by someone else
   shift_taken: Shift reassigned to someone else
   shift_unmanned: Shift needs cover

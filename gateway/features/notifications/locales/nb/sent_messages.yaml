@@ -33,6 +33,7 @@ sent_message:
   incident_taken_over: Hendelse tatt over
   incident_handed_on: Be en kollega ta over en hendelse
   notice_waits: Driftsmelding som må frigis
+  shift_rotation_changed: Turnus endret
   shift_given: Vakt fått av en annen
   shift_taken: Vakt gitt til en annen
   shift_unmanned: Vakt som må få en annen

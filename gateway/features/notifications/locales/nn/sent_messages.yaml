@@ -33,6 +33,7 @@ sent_message:
   incident_taken_over: Hending teken over
   incident_handed_on: Be ein kollega ta over ei hending
   notice_waits: Driftsmelding som må frigivast
+  shift_rotation_changed: Turnus endra
   shift_given: Vakt fått av ein annan
   shift_taken: Vakt gitt til ein annan
   shift_unmanned: Vakt som må få ein annan

@@ -52,7 +52,7 @@ roster:
   remove_words: The previous rotation will continue. If there is none, no one will be on call at this tier.
   remove_yes: Yes, remove it
   rotation: Change rotation
-  rotation_words: The rotation applies from the date you choose until a newer one replaces it. Leave the list empty if no one should be on call.
+  rotation_words: The rotation applies from the date you choose until a newer one replaces it. If the date has passed, it applies from now, and turns are counted from that date. Leave the list empty if no one should be on call.
   begins: From {day} at {time}
   begins_on: Start date
   hand_over: Handover time
@@ -70,6 +70,13 @@ roster:
   test_me: Call me now
   rung: We are calling you now.
   calendar: Your shifts are included.
+field:
+  shift_gained: "{name} gets a shift from {starts} to {ends}. Later shifts may also change."
+  shift_lost: "{name} loses a shift from {starts} to {ends}. Later shifts may also change."
+  shift_unstaffed: "No one will be on call at this tier from {starts}."
+  override_mismatch: "{name} covers {starts} to {ends} through a swap or as a stand-in. That still applies, but no longer matches the shift in the rotation."
+  swap_mismatch: "{name} would take {starts} to {ends} in an unanswered swap, which no longer matches the shift in the rotation."
+  rotation_resumes: "The earlier rotation from {starts} will apply again."
 escalation:
   title: Escalation plan
   lead: Who is alerted, how, and how long we wait for an answer.

@@ -52,7 +52,7 @@ roster:
   remove_words: Turnusen før denne gjelder videre. Er det ingen, står linjen uten vakt.
   remove_yes: Ja, fjern den
   rotation: Endre turnusen
-  rotation_words: Turnusen gjelder fra datoen du velger, til en nyere tar over. Velg ingen personer hvis vakten ikke skal være bemannet.
+  rotation_words: Turnusen gjelder fra datoen du velger, til en nyere tar over. Er datoen passert, gjelder turnusen fra nå, og rekkefølgen telles fra datoen. Velg ingen personer hvis vakten ikke skal være bemannet.
   begins: Fra {day} kl. {time}
   begins_on: Fra dato
   hand_over: Vaktskifte kl.
@@ -70,6 +70,13 @@ roster:
   test_me: Ring meg nå
   rung: Vi ringer deg nå.
   calendar: Vaktene dine kommer med.
+field:
+  shift_gained: "{name} får vakt fra {starts} til {ends}. Senere vakter kan også bli endret."
+  shift_lost: "{name} mister vakt fra {starts} til {ends}. Senere vakter kan også bli endret."
+  shift_unstaffed: "Ingen har denne vakten fra {starts}."
+  override_mismatch: "{name} har byttet til seg vakten eller er vikar fra {starts} til {ends}. Det gjelder fortsatt, men passer ikke lenger med vakten i turnusen."
+  swap_mismatch: "{name} skulle ta vakten fra {starts} til {ends} i et ubesvart bytte, som ikke lenger passer med vakten i turnusen."
+  rotation_resumes: "Den tidligere turnusen fra {starts} gjelder igjen."
 escalation:
   title: Slik varsler vi
   lead: Hvem som blir varslet, hvordan, og hvor lenge vi venter på svar.

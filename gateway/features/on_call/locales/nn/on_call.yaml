@@ -52,7 +52,7 @@ roster:
   remove_words: Turnusen før denne gjeld vidare. Er det ingen, står linja utan vakt.
   remove_yes: Ja, fjern han
   rotation: Endre turnusen
-  rotation_words: Turnusen gjeld frå datoen du vel, til ein nyare tek over. Vel ingen personar dersom vakta ikkje skal vere bemanna.
+  rotation_words: Turnusen gjeld frå datoen du vel, til ein nyare tek over. Er datoen passert, gjeld turnusen frå no, og rekkjefølgja blir talt frå datoen. Vel ingen personar dersom vakta ikkje skal vere bemanna.
   begins: Frå {day} kl. {time}
   begins_on: Frå dato
   hand_over: Vaktskifte kl.
@@ -70,6 +70,13 @@ roster:
   test_me: Ring meg no
   rung: Vi ringjer deg no.
   calendar: Vaktene dine kjem med.
+field:
+  shift_gained: "{name} får vakt frå {starts} til {ends}. Seinare vakter kan òg bli endra."
+  shift_lost: "{name} mistar vakt frå {starts} til {ends}. Seinare vakter kan òg bli endra."
+  shift_unstaffed: "Ingen har denne vakta frå {starts}."
+  override_mismatch: "{name} har bytt til seg vakta eller er vikar frå {starts} til {ends}. Det gjeld framleis, men passar ikkje lenger med vakta i turnusen."
+  swap_mismatch: "{name} skulle ta vakta frå {starts} til {ends} i eit byte som ventar på svar, og som ikkje lenger passar med vakta i turnusen."
+  rotation_resumes: "Den tidlegare turnusen frå {starts} gjeld igjen."
 escalation:
   title: Slik varslar vi
   lead: Kven som blir varsla, korleis, og kor lenge vi ventar på svar.

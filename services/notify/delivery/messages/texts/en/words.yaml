@@ -123,6 +123,11 @@ duty_line:
   second: the backup shift
   leader: the leader's shift
   nobody: No one
+rotation_effect:
+  shift_gained: "You have {line} from {starts} to {ends}."
+  shift_lost: "You no longer have {line} from {starts} to {ends}."
+  override_mismatch: "You still cover {starts} to {ends}, but the shift has changed."
+  swap_mismatch: "The swap request for {starts} to {ends} no longer matches a shift."
 in_return:
   swap_asked: "{name} takes your shift from {starts} to {ends} in return."
   swap_accepted: "You take the shift from {starts} to {ends} in return."

@@ -123,6 +123,11 @@ duty_line:
   second: bakvakten
   leader: ledervakten
   nobody: Ingen
+rotation_effect:
+  shift_gained: "Du har {line} fra {starts} til {ends}."
+  shift_lost: "Du har ikke lenger {line} fra {starts} til {ends}."
+  override_mismatch: "Du er fortsatt vikar fra {starts} til {ends}, men vakten er endret."
+  swap_mismatch: "Forespørselen om bytte fra {starts} til {ends} passer ikke lenger med vakten."
 in_return:
   swap_asked: "{name} tar vakten din fra {starts} til {ends} i bytte."
   swap_accepted: "Du tar vakten fra {starts} til {ends} i bytte."

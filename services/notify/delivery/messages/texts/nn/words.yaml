@@ -123,6 +123,11 @@ duty_line:
   second: bakvakta
   leader: leiarvakta
   nobody: Ingen
+rotation_effect:
+  shift_gained: "Du har {line} frå {starts} til {ends}."
+  shift_lost: "Du har ikkje lenger {line} frå {starts} til {ends}."
+  override_mismatch: "Du er framleis vikar frå {starts} til {ends}, men vakta er endra."
+  swap_mismatch: "Førespurnaden om byte frå {starts} til {ends} passar ikkje lenger med vakta."
 in_return:
   swap_asked: "{name} tek vakta di frå {starts} til {ends} i byte."
   swap_accepted: "Du tek vakta frå {starts} til {ends} i byte."

@@ -78,7 +78,7 @@ def expire_sessions(work: Work) -> int:
 
 
 def recheck_provider_accounts() -> int:
-    """Recheck one logged-in staff member at the SSO provider, outside any transaction.
+    """Recheck one staff member at the SSO provider, outside any transaction.
 
     An outage or a client misconfiguration changes nothing. Returns the number of accounts checked.
     """

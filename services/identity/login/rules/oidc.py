@@ -15,6 +15,10 @@ ATTEMPT = timedelta(minutes=10)
 """Time allowed between the redirect to the SSO provider and its callback."""
 RECHECK_INTERVAL = timedelta(minutes=5)
 """Interval at which the provider is asked whether a logged-in user still has access."""
+LOGGED_OUT_RECHECK_INTERVAL = timedelta(hours=1)
+"""The interval for other staff, who may be on call. It is longer than the default idle timeout of
+a Keycloak session, so that the check does not prolong one.
+"""
 OFFLINE = "offline_access"
 """The scope that requests a refresh token (OpenID Connect Core, 11)."""
 

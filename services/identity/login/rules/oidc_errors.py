@@ -1,8 +1,9 @@
 """Classify the errors of an SSO provider's token endpoint (RFC 6749, 5.2).
 
 `invalid_grant` does not imply that a person was removed: Keycloak and Entra ID also return it when
-their own session has ended. Only Entra ID's `error_codes` distinguish the two. Microsoft may change
-these numbers, so an unknown one counts as an expired sign-on, which never removes a role.
+their own session has ended. Only Entra ID's `error_codes` and Keycloak's description
+"User disabled" (from its `TokenManager`) distinguish the two. The vendors may change these, so
+anything unknown counts as an expired sign-on, which never removes a role.
 """
 
 from __future__ import annotations
@@ -43,12 +44,15 @@ class TokenError(Exception):
 
     def __init__(self, response: Mapping[str, Any]) -> None:
         self.error = str(response["error"])[:100]
+        self._is_disabled = response.get("error_description") == "User disabled"
         listed = response.get("error_codes")
         self.numbers = [n for n in listed if isinstance(n, int)] if isinstance(listed, list) else []
         super().__init__(" ".join([self.error, *(f"AADSTS{number}" for number in self.numbers)]))
 
     @property
     def cause(self) -> Cause:
-        """The cause of the error, from Entra ID's error numbers or else the OAuth error code."""
+        """The cause of the error, from the vendor's details or else the OAuth error code."""
+        if self.error == "invalid_grant" and self._is_disabled:
+            return "removed"
         known = (_BY_NUMBER[number] for number in self.numbers if number in _BY_NUMBER)
         return next(known, _BY_ERROR.get(self.error, "outage"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import bindparam, delete, select
+from sqlalchemy import bindparam, delete, exists, select
 from sqlalchemy.orm import Session
 
 from services.chassis import ids
@@ -13,7 +13,9 @@ from services.chassis.db.planned import PLANNED
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import LoginExpired
 from services.identity.login.model.sessions import LoginSession, ProviderAccount, ProviderLogin
+from services.identity.login.rules.oidc import LOGGED_OUT_RECHECK_INTERVAL
 from services.identity.login.store import sessions
+from services.identity.model.people import Person, Staff
 from services.identity.store import guards
 
 
@@ -85,17 +87,28 @@ def utilities_of(session: Session, person_id: str) -> frozenset[str]:
 
 
 def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccount | None:
-    """Lock and return one SSO account with an active session, last checked by `before`."""
+    """Lock and return one SSO account that is due for a recheck.
+
+    With an active session, that is one last checked by `before`.
+    """
+    is_logged_in = exists().where(
+        LoginSession.person_id == ProviderAccount.person_id,
+        LoginSession.utility == ProviderAccount.utility,
+        LoginSession.portal == "operator",
+        sessions.is_active(at),
+    )
+    is_staff = exists().where(
+        Staff.person_id == ProviderAccount.person_id,
+        Staff.utility == ProviderAccount.utility,
+        Staff.locked_at.is_(None),
+        Person.person_id == Staff.person_id,
+        Person.active,
+    )
+    is_stale = ProviderAccount.checked_at <= at - LOGGED_OUT_RECHECK_INTERVAL
     return session.scalars(
         select(ProviderAccount)
-        .join(
-            LoginSession,
-            (LoginSession.person_id == ProviderAccount.person_id)
-            & (LoginSession.utility == ProviderAccount.utility),
-        )
         .where(
-            LoginSession.portal == "operator",
-            sessions.is_active(at),
+            is_logged_in | (is_staff & is_stale),
             ProviderAccount.checked_at <= before,
             ProviderAccount.sealed_token != "",
         )

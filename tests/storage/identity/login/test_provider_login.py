@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
+from sqlalchemy import text
 
 from services.chassis.db.transaction import begin
 from services.identity.contract.errors import (
@@ -344,3 +345,21 @@ def test_stored_data_is_not_enough_to_complete_a_login(provider: Provider, drive
         kept = str(work.session.connection().exec_driver_sql(whole).scalar_one())
     for secret in (sent.attempt, requested["state"][0], requested["nonce"][0]):
         assert secret not in kept
+
+
+@pytest.mark.parametrize(
+    ("change", "checks"),
+    [("SELECT 1", 1), ("DELETE FROM staff", 0), ("UPDATE staff SET locked_at = now()", 0)],
+)
+def test_present_staff_without_a_session_are_rechecked_hourly(
+    provider: Provider, driver: Driver, change: str, checks: int
+) -> None:
+    """A recheck must not give back a position that an administrator has taken away."""
+    provider.opened(SIRI)
+    with begin(SYSTEM) as work:
+        work.session.execute(text("UPDATE login_session SET ended_at = now()"))
+        work.session.execute(text(change))
+    driver.later(3500)
+    assert recheck_provider_accounts() == 0
+    driver.later(101)
+    assert recheck_provider_accounts() == checks

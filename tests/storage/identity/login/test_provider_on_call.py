@@ -6,12 +6,15 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from sqlalchemy import update
 
 from services.chassis.clock import OSLO
+from services.chassis.db.transaction import begin
 from services.identity.contract.events.people import PersonChanged
+from services.identity.login.model.sessions import LoginSession, ProviderAccount
 from services.notify.contract.events.on_call import OnCallChanged
 from services.notify.contract.operations.on_call import SetOnCall
-from services.notify.contract.operations.roster import SetRotation
+from services.notify.contract.operations.roster import ListRosters, SetRotation
 from services.notify.contract.types.on_call import OnCall
 from services.notify.delivery import lanes
 from services.notify.lifeline.on_call import OnCallList
@@ -20,7 +23,7 @@ from tests.storage.conftest import Databases
 from tests.storage.identity.driver import BERGEN, SYSTEM, Driver
 from tests.storage.identity.provider import SIRI, Provider, recheck, set_secret
 from tests.storage.notify import driver as notify_driver
-from tests.storage.notify.duty_roster import RESERVE, in_hours, officer
+from tests.storage.notify.duty_roster import HOUR, RESERVE, in_hours, officer
 from tests.storage.notify.incidents.test_incidents import report
 from tests.support.attentive import SURE
 
@@ -40,15 +43,26 @@ HAPPENINGS: dict[str, tuple[Callable[[Provider], object], str]] = {
 """Changes during Siri's on-call shift, each with the phone that must be called first."""
 
 
+@pytest.mark.parametrize("is_logged_in", [True, False])
 @pytest.mark.parametrize("happening", HAPPENINGS)
 def test_a_duty_officer_is_called_unless_the_provider_removed_her(
-    provider: Provider, driver: Driver, databases: Databases, tmp_path: Path, happening: str
+    provider: Provider,
+    driver: Driver,
+    databases: Databases,
+    tmp_path: Path,
+    *,
+    happening: str,
+    is_logged_in: bool,
 ) -> None:
     happen, first = HAPPENINGS[happening]
     driver.firm()
     siri = driver.person("siri@fjordby.example", mobile=MOBILE, name="Siri Saksbehandler")
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
     provider.linked(SIRI, MOBILE)
+    if not is_logged_in:
+        with begin(SYSTEM) as work:
+            work.session.execute(update(LoginSession).values(ended_at=work.now))
+            work.session.execute(update(ProviderAccount).values(checked_at=work.now - HOUR))
     before = len(driver.published("person_changed"))
     happen(provider)
     recheck(driver)
@@ -63,6 +77,8 @@ def test_a_duty_officer_is_called_unless_the_provider_removed_her(
     notify.request(report(utility=BERGEN))
     notify.deliver()
     assert [phone for phone, _ in notify.telephone.rings] == [first]
+    flaws = notify.request(ListRosters(weeks=1), officer(siri, BERGEN)).flaws
+    assert any(each.fault == "unreachable" for each in flaws) == (first == RESERVE)
 
     lifeline = OnCallList(tmp_path, ["+4799900099"])
     for published in notify.emitted("on_call_changed"):

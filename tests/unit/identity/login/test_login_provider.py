@@ -109,6 +109,11 @@ def test_offline_access_is_requested_unless_the_provider_does_not_offer_it() -> 
     ("response", "cause"),
     [
         ({"error": "invalid_grant", "error_description": "Session not active"}, "expired"),
+        ({"error": "invalid_grant", "error_description": "Token is not active"}, "expired"),
+        ({"error": "invalid_grant", "error_description": "User disabled"}, "removed"),
+        ({"error": "invalid_client", "error_description": "User disabled"}, "secret"),
+        ({"error": "invalid_grant", "error_codes": [700082]}, "expired"),
+        ({"error": "invalid_grant", "error_codes": [50173]}, "expired"),
         ({"error": "invalid_grant", "error_codes": [70043]}, "expired"),
         ({"error": "invalid_grant", "error_codes": "50057"}, "expired"),
         ({"error": "interaction_required", "error_codes": [50076]}, "expired"),

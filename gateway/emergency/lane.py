@@ -162,20 +162,17 @@ class EmergencyLane:
         """Record that the person on call pressed 1. It is spooled first, in case notify is down.
 
         Returns notify's view of the incident, which shows if another person was first, or None if
-        notify is unavailable or lacks the report. The acknowledgement covers every report in the
-        same lifeline call; notify tracks its own calls.
+        notify is unavailable or lacks the report.
 
-        Notify is called directly for an incident that is not in the spool (a firm's urgent order)
-        and for a takeover, which only it can authorise. Raises CallFailed or OSError if nothing was
-        recorded.
+        Notify is called directly for an incident that is not in the spool, and for a takeover,
+        which only it can authorise. Raises CallFailed or OSError if nothing was recorded.
         """
         if await self.report(reference) is None or self.spool.marked(reference, "told") is not None:
             return await self._send_acknowledgement(reference, phone, at)
-        references = await asyncio.to_thread(self.spool.reports_of_same_call, reference)
         facts = {"at": at.isoformat(), "phone": phone}
-        await asyncio.to_thread(self.spool.mark_all, references, "acked", **facts)
+        await asyncio.to_thread(self.spool.mark_all, [reference], "acked", **facts)
         self.drain.scan_soon()
-        await self.peers.replicate(references)
+        await self.peers.replicate([reference])
         if self.spool.marked(reference, "handed") is None:
             return None
         with contextlib.suppress(CallFailed, TimeoutError):

@@ -214,6 +214,13 @@ class Spool:
         same = (each for each in others if self.marked(each, "rung") == rung)
         return [reference, *(each for each in same if each != reference)]
 
+    def waiting_in_call(self, reference: str) -> list[str]:
+        """Return the other unacknowledged reports of the same lifeline call; floods last."""
+        others = self.reports_of_same_call(reference)[1:]
+        found = (self.report(each) for each in others if self.marked(each, "acked") is None)
+        ordered = sorted(filter(None, found), key=lambda each: (each.source_count, each.severity))
+        return [each.reference for each in ordered]
+
     def purge_settled(self, before: datetime) -> None:
         """Delete fully forwarded reports older than `before`, with their markers.
 

@@ -36,6 +36,8 @@ class Prompt:
 
     words: str
     listens: bool = False
+    about: AlarmCall | None = None
+    """What the next key press is about, if the call has moved on to another report."""
 
 
 @dataclass(frozen=True)
@@ -91,9 +93,25 @@ class AlarmCall:
             return Prompt(_translate("voice.test_heard"))
         spool = self.gateway.part(EmergencyLane).spool
         first = (spool.marked(self.reference, "acked") or {}).get("phone", phone)
+        words = _taken_by_another(incident, phone) or _translate("voice.acknowledged")
         if incident is None and first != phone:  # the name is unknown while notify is down
-            return Prompt(_translate("voice.taken_by", name=_translate("voice.colleague")))
-        return Prompt(_taken_by_another(incident, phone) or _translate("voice.acknowledged"))
+            words = _translate("voice.taken_by", name=_translate("voice.colleague"))
+        return await self._next_report(words, phone) if self.more else Prompt(words)
+
+    async def _next_report(self, words: str, phone: str) -> Prompt:
+        """Say `words`, and then announce the call's next unacknowledged report, if there is one."""
+        spool = self.gateway.part(EmergencyLane).spool
+        waiting = await asyncio.to_thread(spool.waiting_in_call, self.reference)
+        if not waiting:
+            known = await self._from_notify(phone)
+            if known is None:
+                return Prompt(f"{words} {_translate('voice.more_in_portal')}")
+            waiting = [each for each in known.waiting if spool.marked(each, "acked") is None]
+        if not waiting:
+            return Prompt(words)
+        following = AlarmCall(self.gateway, waiting[0], len(waiting) - 1)
+        prompt = await following.announcement(phone)
+        return replace(prompt, words=f"{words} {prompt.words}", about=following)
 
     async def _pass_on(self, phone: str) -> Prompt:
         request = PassOnIncident(reference=self.reference, phone=phone)
@@ -113,12 +131,17 @@ class AlarmCall:
         """Fetch the alarm from notify, or from any gateway's spool if notify is unavailable."""
         if not is_reference(self.reference):
             return None
+        if known := await self._from_notify(phone):
+            return known
+        report = await self.gateway.part(EmergencyLane).report(self.reference)
+        return Alarm(report=report) if report else None
+
+    async def _from_notify(self, phone: str) -> Alarm | None:
         requested = HearIncident(reference=self.reference, phone=phone)
         with suppress(CallFailed, TimeoutError):
             async with asyncio.timeout(MAX_WAIT):
                 return await self.gateway.services.call(requested, trace=self.reference)
-        report = await self.gateway.part(EmergencyLane).report(self.reference)
-        return Alarm(report=report) if report else None
+        return None
 
 
 def alarm(report: EmergencyReport | None, more: int = 0) -> str:
@@ -193,11 +216,11 @@ def _role(report: EmergencyReport) -> str:
 
 
 def _keys(more: int) -> str:
-    """Return the spoken key menu. Pressing 1 acknowledges every report that the call covers."""
+    """Return the spoken key menu. Pressing 1 acknowledges only the report that was read out."""
     if not more:
         return _translate("voice.press")
     spoken = f"voice.number.{more}" if more <= LARGEST_SPOKEN else "voice.number.many"
-    return _translate("voice.press_for_all", count=more, number=_translate(spoken))
+    return _translate("voice.press_for_next", count=more, number=_translate(spoken))
 
 
 def spoken_location(place: Place) -> str:

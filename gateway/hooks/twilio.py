@@ -97,6 +97,7 @@ def _speaking(call: AlarmCall, prompt: Prompt) -> Response:
     if not prompt.listens:
         response.say(prompt.words, **TWILIO_VOICE)
         return _twiml(str(response))
+    call = prompt.about or call
     home = call.gateway.settings.public_url.rstrip("/")
     about = urlencode({"ref": call.reference, "more": call.more})
     for _ in range(REPEATS):

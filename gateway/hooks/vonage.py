@@ -122,7 +122,7 @@ def _speaking(call: AlarmCall, prompt: Prompt) -> Response:
     if not prompt.listens:
         return JSONResponse(talk)
     repeated = [{**talk[0], "loop": REPEATS}] if len(talk) == 1 else talk * REPEATS
-    settings = call.gateway.settings
+    call, settings = prompt.about or call, call.gateway.settings
     secret, home = settings.vonage.signature_secret, settings.public_url.rstrip("/")
     answer_to = call_address(home, "ack", secret, ref=call.reference, more=call.more)
     return JSONResponse(

@@ -221,10 +221,11 @@ def page_failed(work: Work, row: Delivery) -> None:
 
 def call_ended(work: Work, row: Delivery) -> None:
     """Escalate critical incidents early when a call ends without an acknowledgement."""
-    if row.channel == "call" and row.subject is not None:
-        incidents.escalate_early(
-            work.session, row.subject, work.now + AFTER_A_CALL, only_critical=True
-        )
+    if row.channel != "call" or row.subject is None:
+        return
+    if not incidents.is_taken_by(work.session, row.subject, row.recipient, row.created_at):
+        at = work.now + AFTER_A_CALL
+        incidents.escalate_early(work.session, row.subject, at, only_critical=True)
 
 
 def note_answered(work: Work, reference: str, phone: str) -> None:

@@ -140,12 +140,12 @@ class LiveListener(Listener):
 
 def _attended_to(envelope: Envelope) -> list[str]:
     """Return the references that the event marks as paged, acknowledged or closed."""
-    for kind in (PageAccepted, IncidentAcknowledged):
+    if envelope.type == PageAccepted.type_name():
+        event = PageAccepted.model_validate(envelope.data)
+        return [event.reference, *event.also]
+    for kind in (IncidentAcknowledged, IncidentResolved):
         if envelope.type == kind.type_name():
-            event = kind.model_validate(envelope.data)
-            return [event.reference, *event.also]
-    if envelope.type == IncidentResolved.type_name():
-        return [IncidentResolved.model_validate(envelope.data).reference]
+            return [kind.model_validate(envelope.data).reference]
     if envelope.type == SourceResolved.type_name():
         return SourceResolved.model_validate(envelope.data).closed
     return []

@@ -143,9 +143,10 @@ voice:
     '4': Non-urgent incident
   unknown: Emergency. See the portal.
   press: Press 1 to acknowledge, 2 to hear more, or 3 to pass it on.
-  press_for_all:
-    one: There is {number} more report. See the portal. Press 1 to acknowledge both, 2 to hear more, or 3 to pass them on.
-    other: There are {number} more reports. See the portal. Press 1 to acknowledge all of them, 2 to hear more, or 3 to pass them on.
+  press_for_next:
+    one: "There is {number} more report. Press 1 to acknowledge this one and hear the next, 2 to hear more, or 3 to pass them on."
+    other: "There are {number} more reports. Press 1 to acknowledge this one and hear the next, 2 to hear more, or 3 to pass them on."
+  more_in_portal: Check the portal for more reports.
   number:
     '1': one
     '2': two

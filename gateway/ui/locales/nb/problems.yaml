@@ -143,9 +143,10 @@ voice:
     '4': Hendelse som ikke haster
   unknown: Akutt hendelse. Se portalen.
   press: Trykk 1 for å ta hendelsen, 2 for å høre mer eller 3 for å sende den videre.
-  press_for_all:
-    one: "Det er kommet {number} melding til. Se portalen. Trykk 1 for å ta begge, 2 for å høre mer eller 3 for å sende dem videre."
-    other: "Det er kommet {number} meldinger til. Se portalen. Trykk 1 for å ta alle, 2 for å høre mer eller 3 for å sende dem videre."
+  press_for_next:
+    one: "Det er kommet {number} melding til. Trykk 1 for å ta denne og høre den neste, 2 for å høre mer eller 3 for å sende dem videre."
+    other: "Det er kommet {number} meldinger til. Trykk 1 for å ta denne og høre den neste, 2 for å høre mer eller 3 for å sende dem videre."
+  more_in_portal: Se etter flere meldinger i portalen.
   number:
     '1': én
     '2': to

@@ -143,9 +143,10 @@ voice:
     '4': Hending som ikkje hastar
   unknown: Akutt hending. Sjå portalen.
   press: Trykk 1 for å ta hendinga, 2 for å høyre meir eller 3 for å sende ho vidare.
-  press_for_all:
-    one: "Det har kome {number} melding til. Sjå portalen. Trykk 1 for å ta begge, 2 for å høyre meir eller 3 for å sende dei vidare."
-    other: "Det har kome {number} meldingar til. Sjå portalen. Trykk 1 for å ta alle, 2 for å høyre meir eller 3 for å sende dei vidare."
+  press_for_next:
+    one: "Det har kome {number} melding til. Trykk 1 for å ta denne og høyre den neste, 2 for å høyre meir eller 3 for å sende dei vidare."
+    other: "Det har kome {number} meldingar til. Trykk 1 for å ta denne og høyre den neste, 2 for å høyre meir eller 3 for å sende dei vidare."
+  more_in_portal: Sjå etter fleire meldingar i portalen.
   number:
     '1': éi
     '2': to

@@ -41,8 +41,6 @@ class IncidentAcknowledged(IncidentEvent):
 
     by: str
     at: datetime
-    also: list[str] = []
-    """Other incidents covered by the call, acknowledged by the same key press."""
 
 
 class IncidentChanged(IncidentEvent):

@@ -9,7 +9,7 @@ from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAns
 
 
 class AcknowledgeIncident(Command[IncidentRow]):
-    """Acknowledge an incident in the portal, or all incidents of a call by a key press.
+    """Acknowledge one incident, in the portal or by a key press.
 
     The response to a key press names the responsible person but omits the report. Public: the
     gateway has checked the provider's signature.

@@ -261,6 +261,8 @@ class Alarm(Message):
     """The responsible officer, if this call asks the recipient to take over."""
     taken_by: str = ""
     """The person who has acknowledged the incident; empty while the recipient still can."""
+    waiting: list[str] = []
+    """The first few other unacknowledged incidents of the call, in the order to read them out."""
 
 
 class TextAnswer(Message):

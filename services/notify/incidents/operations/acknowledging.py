@@ -40,7 +40,7 @@ ANSWER_WAITS = timedelta(minutes=10)
 
 
 def acknowledge_incident(request: AcknowledgeIncident, work: Work) -> IncidentRow:
-    """Acknowledge one incident in the portal, or all incidents of a call by key press.
+    """Acknowledge one incident in the portal or by key press, but no others of the same call.
 
     Paging stops. The first acknowledgement wins and is named in the response; a repetition changes
     nothing. Raises IncidentNotFound (also for another utility's) and RoleMissing.
@@ -84,10 +84,9 @@ def _name(incident: Incident) -> str:
 def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
     """Handle an SMS from an on-call phone.
 
-    `1` acknowledges the most severe open incident paged to the phone, with the others in the same
-    call, or accepts a handover. The reply says what was acknowledged and what remains, or who was
-    first. Any other text is answered only while an incident is open. A phone that has not been
-    paged for a day gets no information.
+    `1` acknowledges the most severe open incident paged to the phone, or accepts a handover. The
+    reply says what was acknowledged and what remains, or who was first. Any other text is answered
+    only while an incident is open. A phone that has not been paged for a day gets no information.
     """
     paged, waiting = _paged_and_open(work, request.phone)
     if not paged:
@@ -111,11 +110,14 @@ def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
 def _paged_and_open(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
     """Return the incidents paged to the phone, and those of them that it can acknowledge.
 
-    The first list is latest first, and the second most severe first.
+    The first list is latest first, and the second most severe first. Incidents that a call only
+    counted follow those that were named.
     """
     paged = incidents.paged_to(work.session, phone, work.now - TEXTS_ANSWERED)
     waiting = [each for each in paged if each.state == incidents.OPEN or each.asked_phone == phone]
-    return paged, sorted(waiting, key=lambda each: (is_test(each.reference), each.severity))
+    waiting.sort(key=lambda each: each.severity)
+    waiting += incidents.open_in_calls(work.session, [each.reference for each in paged])
+    return paged, sorted(waiting, key=lambda each: is_test(each.reference))
 
 
 def _headline(incident: Incident) -> str:
@@ -168,24 +170,16 @@ def _text_back(work: Work, phone: str, output: str, utility: str) -> None:
 
 
 def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> None:
-    """Acknowledge all incidents of the latest call as the phone's owner, or accept a handover."""
-    officer = Officer.with_phone(work, incident.utility, phone)
-    taken = incidents.acknowledge_call(
-        work.session,
-        incident.reference,
-        by=officer.name,
-        phone=phone,
-        person_id=officer.person_id,
-        at=at,
-    )
-    for reference in taken:
+    """Acknowledge the incident as the phone's owner, or accept a handover."""
+    officer, reference = Officer.with_phone(work, incident.utility, phone), incident.reference
+    if incidents.acknowledge(
+        work.session, reference, by=officer.name, phone=phone, person_id=officer.person_id, at=at
+    ):
         write_log(work, reference, "acknowledge", by=officer.name, at=at)
-    if taken:
-        first, *also = sorted(taken, key=lambda reference: reference != incident.reference)
-        acknowledged = IncidentAcknowledged(reference=first, by=officer.name, at=at, also=also)
+        acknowledged = IncidentAcknowledged(reference=reference, by=officer.name, at=at)
         work.emit(acknowledged, utility=incident.utility)
-        notify_reporters(work, incident.utility, taken)
-        cancel_calls(work, taken)
+        notify_reporters(work, incident.utility, [reference])
+        cancel_calls(work, [reference])
         work.session.refresh(incident)
     else:
         requested = incidents.lock(work.session, incident.reference)
@@ -235,6 +229,7 @@ def hear_incident(request: HearIncident, work: Work) -> Alarm:
         report=EmergencyReport.model_validate(incident.report),
         taken_by="" if waits else _name(_main_incident(work, incident)),
         asked_by=_name(incident) if incident.asked_phone == request.phone else "",
+        waiting=incidents.waiting_in_call(work.session, incident.reference),
     )
 
 

@@ -182,6 +182,27 @@ def called_with(reference: str) -> ColumnElement[bool]:
     return or_(Incident.reference == reference, Incident.called_with == reference)
 
 
+def _in_same_call(reference: str) -> ColumnElement[bool]:
+    """Like `called_with`, for any incident of the call."""
+    lead = select(Incident.called_with).where(Incident.reference == reference).correlate(None)
+    return or_(called_with(reference), Incident.called_with == lead.scalar_subquery())
+
+
+def waiting_in_call(session: Session, reference: str) -> list[str]:
+    """Return the first few other open incidents of this one's call; floods last."""
+    others = select(Incident.reference).where(
+        _in_same_call(reference), Incident.reference != reference, Incident.state == OPEN
+    )
+    ordered = others.order_by(IS_BATCHED, Incident.severity, Incident.reported_at)
+    return list(session.scalars(ordered.limit(BATCH_SIZE)))
+
+
+def is_taken_by(session: Session, reference: str, phone: str, since: datetime) -> bool:
+    """Return whether the phone has acknowledged an incident of the call since then."""
+    taken = Incident.acknowledged_phone == phone, Incident.acknowledged_at >= since
+    return bool(session.scalar(select(exists().where(called_with(reference), *taken))))
+
+
 def join_call(
     session: Session,
     lead: Incident,
@@ -260,7 +281,7 @@ def escalate_early(
 
 def escalate_call(session: Session, reference: str, at: datetime) -> list[str]:
     """Escalate a call's unacknowledged incidents at `at`; return their references."""
-    chosen = [called_with(reference), Incident.state == OPEN]
+    chosen = [_in_same_call(reference), Incident.state == OPEN]
     return _change(session, chosen, {"escalate_at": at})
 
 
@@ -281,10 +302,19 @@ def paged_to(session: Session, phone: str, since: datetime) -> list[Incident]:
     return list(session.scalars(ordered.execution_options(populate_existing=True)))
 
 
-def acknowledge_call(
+def open_in_calls(session: Session, leads: Collection[str]) -> Sequence[Incident]:
+    """Return the open incidents that the calls about `leads` only counted."""
+    found = select(Incident).where(
+        Incident.called_with.in_(leads), Incident.reference.not_in(leads), Incident.state == OPEN
+    )
+    ordered = found.order_by(IS_BATCHED, Incident.severity, Incident.reported_at)
+    return session.scalars(ordered.execution_options(populate_existing=True)).all()
+
+
+def acknowledge(
     session: Session, reference: str, *, by: str, phone: str, person_id: str | None, at: datetime
-) -> list[str]:
-    """Acknowledge all open incidents of a call; return their references."""
+) -> bool:
+    """Acknowledge an incident; return False if it was not open."""
     taken = {
         "state": "acknowledged",
         "acknowledged_at": at,
@@ -294,7 +324,7 @@ def acknowledge_call(
         "asked_phone": None,
         "escalate_at": None,
     }
-    return _change(session, [called_with(reference), Incident.state == OPEN], taken)
+    return bool(_change(session, [Incident.reference == reference, Incident.state == OPEN], taken))
 
 
 def count_from(session: Session, utility: str, source: str, since: datetime) -> int:

@@ -13,7 +13,11 @@ from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.reporting import ReportEmergency
-from services.notify.contract.operations.taking import AcknowledgeIncident
+from services.notify.contract.operations.taking import (
+    AcknowledgeIncident,
+    HearIncident,
+    PassOnIncident,
+)
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.contract.types.on_call import OnCall
@@ -25,7 +29,7 @@ from services.notify.incidents.sweeps import escalate_incidents
 from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, code_issued, staff
 from tests.storage.notify.incidents.test_incidents import DUTY, FIRST, SECOND, SEED, watch
 from tests.storage.notify.incidents.test_incidents import report as burst_main
-from tests.storage.notify.incidents.test_taking import hang_up
+from tests.storage.notify.incidents.test_taking import hang_up, texted
 from tests.storage.notify.locks import locked
 
 pytestmark = pytest.mark.slow
@@ -224,20 +228,55 @@ def test_failed_batched_call_escalates_all_its_incidents(watch: Driver) -> None:
     assert watch.telephone.more == [3, 3]
 
 
-def test_key_press_acknowledges_exactly_the_incidents_in_the_call(watch: Driver) -> None:
-    flood(watch, "S", 8)
-    watch.later(seconds=75)
+def shared_call(driver: Driver) -> str:
+    """Make one call about three reports, and return the one that it names."""
+    report(driver, "GRAVE", "S", 9)
+    report(driver, "MILD", "S", 9, severity=3)
+    report(driver, "LEAD", "S", 8)
+    driver.later(seconds=11)
+    sweep(driver)
+    assert (driver.telephone.rings, driver.telephone.more) == ([(FIRST, "LEAD")], [2])
+    return "LEAD"
+
+
+def taken(driver: Driver) -> set[str]:
+    return {name for name, row in rows(driver).items() if row.state == "acknowledged"}
+
+
+def test_key_press_acknowledges_only_the_report_that_was_read_out(watch: Driver) -> None:
+    watch.request(AcknowledgeIncident(reference=shared_call(watch), phone=FIRST))
+    assert taken(watch) == {"LEAD"}
+    assert watch.request(HearIncident(reference="LEAD", phone=FIRST)).waiting == ["GRAVE", "MILD"]
+    watch.request(AcknowledgeIncident(reference="GRAVE", phone=FIRST))
+    assert watch.request(HearIncident(reference="GRAVE", phone=FIRST)).waiting == ["MILD"]
+
+
+def test_each_reply_acknowledges_one_report_and_counts_the_rest(watch: Driver) -> None:
+    shared_call(watch)
+    assert "2 til venter, først: KRITISK" in watch.request(texted()).said
+    assert taken(watch) == {"LEAD"}
+    assert "Én til venter" in watch.request(texted()).said
+    assert taken(watch) == {"LEAD", "GRAVE"}
+
+
+def test_unheard_reports_escalate_after_their_full_time_in_one_call(watch: Driver) -> None:
+    for number in range(30):
+        report(watch, f"S-{number}", "S", 9)
+    watch.later(seconds=11)
     sweep(watch)
-    _, lead = watch.telephone.rings[-1]
-    watch.request(AcknowledgeIncident(reference=lead, phone=FIRST))
-    states = {reference: row.state for reference, row in rows(watch).items()}
-    assert {name for name, state in states.items() if state == "reported"} == {
-        "S-001",
-        "S-002",
-        "S-003",
-    }
-    (reported,) = watch.emitted("incident_acknowledged")
-    assert {reported["reference"], *reported["also"]} == {f"S-00{number}" for number in range(4, 9)}
+    watch.request(AcknowledgeIncident(reference=watch.telephone.rings[0][1], phone=FIRST))
+    hang_up(watch)
+    watch.later(seconds=290)
+    assert sweep(watch) == 0
+    watch.later(seconds=11)
+    assert sweep(watch) == 29
+    assert [phone for phone, _ in watch.telephone.rings] == [FIRST, SECOND]
+
+
+def test_key_3_at_a_later_report_passes_on_the_rest_of_the_call(watch: Driver) -> None:
+    watch.request(AcknowledgeIncident(reference=shared_call(watch), phone=FIRST))
+    watch.request(PassOnIncident(reference="GRAVE", phone=FIRST))
+    assert sweep(watch) == 2
 
 
 def test_portal_acknowledgement_covers_one_incident(watch: Driver) -> None:

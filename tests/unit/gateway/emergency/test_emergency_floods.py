@@ -92,7 +92,7 @@ async def test_few_reports_are_tried_and_none_lost_while_notify_is_down(
     assert lane.spool.unsettled() == []
 
 
-async def test_keypress_acknowledges_every_report_in_the_lifeline_call(
+async def test_keypress_acknowledges_one_report_of_the_lifeline_call(
     lane: EmergencyLane, bus: Bus
 ) -> None:
     reported = [await lane.take_in(FACTS, str(number), ATTACKER) for number in range(3)]
@@ -106,15 +106,15 @@ async def test_keypress_acknowledges_every_report_in_the_lifeline_call(
     bus.answer(AcknowledgeIncident, lambda request: incident(request.reference))
     await lane.drain.round()
     taken = {call.request.reference for call in bus.of(AcknowledgeIncident)}
-    assert taken == {each.reference for each in reported}
+    assert taken == {reported[1].reference}
 
 
 @pytest.mark.parametrize(
     ("more", "said"),
     [
         (0, "Vannet spruter opp av gaten. Trykk 1 for å ta hendelsen, 2 for å høre mer"),
-        (1, "Det er kommet én melding til. Se portalen. Trykk 1 for å ta begge,"),
-        (11, "Det er kommet elleve meldinger til. Se portalen. Trykk 1 for å ta alle,"),
+        (1, "Det er kommet én melding til. Trykk 1 for å ta denne og høre den neste,"),
+        (11, "Det er kommet elleve meldinger til. Trykk 1 for å ta denne og høre den neste,"),
         (500, "Det er kommet mer enn tolv meldinger til."),
     ],
 )

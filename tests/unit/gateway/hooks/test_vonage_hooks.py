@@ -83,9 +83,8 @@ async def test_alarm_is_played_and_pressing_1_acknowledges(
     assert again.json()[0]["text"].startswith("Den tasten virker ikke her.")
     assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
     thanks = await provider(client, path, PRESSED)
-    assert thanks.json() == [
-        {"action": "talk", "text": "Takk. Du har tatt hendelsen.", "language": "nb-NO"}
-    ]
+    said = "Takk. Du har tatt hendelsen. Se etter flere meldinger i portalen."
+    assert thanks.json() == [{"action": "talk", "text": said, "language": "nb-NO"}]
     marked = gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") or {}
     assert marked["phone"] == "+4799900001"
 

@@ -51,7 +51,8 @@ def stood_down(folder: Path) -> set[str]:
     ("event", "references"),
     [
         (RUNG, {ONE}),
-        (IncidentAcknowledged(reference=ONE, by="Vera", at=AT, also=[OTHER]), {ONE, OTHER}),
+        (IncidentAcknowledged(reference=ONE, by="Vera", at=AT), {ONE}),
+        (RUNG.model_copy(update={"also": [OTHER]}), {ONE, OTHER}),
         (IncidentResolved(reference=ONE, by="Vera", at=AT), {ONE}),
         (
             SourceResolved(reference=ONE, by="Vera", at=AT, source="s", count=1, closed=[OTHER]),

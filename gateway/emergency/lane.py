@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 from gateway.emergency.drain import Drain
 from gateway.emergency.nearest import with_nearest_address
 from gateway.emergency.receipt import MAX_WAIT, Receipt, check_receipt_secret, read_receipt
 from gateway.emergency.replication.copies import Merged
-from gateway.emergency.replication.replicator import Replicator
+from gateway.emergency.replication.replicator import MAX_WAIT_SECONDS, Replicator
 from gateway.emergency.report import SENDING_FIELDS
 from gateway.emergency.sources import MAX_COUNT, Sources, source_of
 from gateway.emergency.spool import RETENTION, Spool
@@ -23,7 +23,7 @@ from gateway.platform.rpc import CallFailed, Services
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.messages import is_practice
-from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.reporting import FollowReport, ReportEmergency
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.references import reference_for
 from services.notify.contract.types.emergencies import EmergencyReport
@@ -31,6 +31,8 @@ from services.notify.contract.types.incidents import IncidentRow
 
 log = logger(__name__)
 MAX_REFERENCE_ATTEMPTS = 20
+LONGEST_RETRY = timedelta(hours=23)
+"""Notify takes a report for another emergency if its reference is a day old."""
 
 
 class EmergencyLane:
@@ -97,8 +99,9 @@ class EmergencyLane:
         sent = {"source": source, "source_count": count}
         if count < MAX_COUNT:  # do not pass a flood on to the address register
             facts = await with_nearest_address(self._addresses, facts)
+        day = await self._first_sent_on(facts, key) if count < MAX_COUNT else _today()
         try:
-            report = await asyncio.to_thread(self._find_or_store, {**facts, **sent}, key)
+            report = await asyncio.to_thread(self._find_or_store, {**facts, **sent}, key, day)
         except OSError:
             log.exception("report_not_stored")
             raise ReportNotKept from None
@@ -185,23 +188,37 @@ class EmergencyLane:
         key = f"{reference}.{phone}.{at.timestamp()}"
         return await self._services.call(taken, key=key, trace=reference)
 
-    def _find_or_store(self, facts: dict[str, Any], key: str) -> EmergencyReport:
-        """Return the spooled report that a request repeats, or store a new one.
+    async def _first_sent_on(self, facts: dict[str, Any], key: str) -> date:
+        """Return today, or yesterday if another gateway forwarded this report before midnight.
+
+        That gateway may have failed before it sent its copy. Only the day's first hour is checked,
+        because asking notify can delay a new report.
+        """
+        now = clock.now().astimezone(UTC)
+        if self.peers.is_enabled and now.hour == 0:
+            yesterday = now.date() - timedelta(days=1)
+            reference = reference_for(f"{_undated_key(facts, key)}\0{yesterday}")
+            with contextlib.suppress(CallFailed, TimeoutError):
+                async with asyncio.timeout(MAX_WAIT_SECONDS):
+                    request = FollowReport(reference=reference)
+                    known = await self._services.call(request, trace=reference)
+                if known.utility == facts["utility"] and now - known.reported_at < LONGEST_RETRY:
+                    return yesterday
+        return now.date()
+
+    def _find_or_store(self, facts: dict[str, Any], key: str, day: date) -> EmergencyReport:
+        """Return the spooled report that a request repeats, or store it as sent on `day`.
 
         Notify retains a reference longer than the spool does, and would store a late report under
         another one. So a reference depends on the content and the day as well as on the key.
         """
-        now = clock.now().astimezone(UTC)
-        own = {"reference": reference_for(key)}  # the reference is part of the content
-        content = _content(EmergencyReport(reported_at=now, **own, **facts))
-        undated = f"{key}\0{content}"  # release 0.6 spooled reports under this
-        days = (now.date() - timedelta(days=ago) for ago in range(RETENTION.days + 2))
-        keys = [f"{undated}\0{day}" for day in days]
-        for each in (*keys, undated):
+        undated = _undated_key(facts, key)  # release 0.6 spooled reports under this
+        days = (_today() - timedelta(days=ago) for ago in range(RETENTION.days + 2))
+        for each in (*(f"{undated}\0{earlier}" for earlier in days), undated):
             kept = self.spool.report(reference_for(each))
-            if kept and _content(kept.model_copy(update=own)) == content:
+            if kept and _undated_key(kept.model_dump(), key) == undated:
                 return kept
-        return self._store(facts, keys[0])
+        return self._store(facts, f"{undated}\0{day}")
 
     def _store(self, facts: dict[str, Any], key: str) -> EmergencyReport:
         reference = reference_for(key)
@@ -218,6 +235,16 @@ class EmergencyLane:
                 self.spool.note_trace(reference)
                 return report
         raise OSError("no free reference")
+
+
+def _today() -> date:
+    return clock.now().astimezone(UTC).date()
+
+
+def _undated_key(facts: dict[str, Any], key: str) -> str:
+    """Return what a request and its retry have in common: the key and the content."""
+    own = {"reference": reference_for(key), "reported_at": clock.now()}
+    return f"{key}\0{_content(EmergencyReport(**facts | own))}"
 
 
 def _content(report: EmergencyReport) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 import shutil
-from datetime import timedelta
+from datetime import UTC, timedelta
 from typing import Any
 
 import pytest
@@ -18,7 +18,8 @@ from gateway.emergency.spool import RETENTION, Spool
 from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import RemoteRefusal
 from services.chassis import clock
-from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.reporting import FollowReport, ReportEmergency
+from services.notify.contract.types.emergencies import ReportProgress
 from tests.unit.gateway.emergency.replicas import Replica, start, until
 from tests.unit.gateway.emergency.test_emergencies import ADDRESS, FACTS, incident, lane_for
 
@@ -118,6 +119,30 @@ async def test_retry_at_another_gateway_is_the_same_report(replicas: list[Replic
     first, second, _missing = replicas
     await start(first, second)
     assert await first.take_in() == await second.take_in()
+
+
+@pytest.mark.parametrize("known_to", ["spool", "notify", "nobody"])
+async def test_retry_at_another_gateway_after_midnight_is_the_same_report(
+    replicas: list[Replica], monkeypatch: pytest.MonkeyPatch, known_to: str
+) -> None:
+    """If only the failed gateway has the report, the retry is the one that raises the alarm."""
+    first, second, _missing = replicas
+    at = clock.now().astimezone(UTC).replace(hour=23, minute=59, second=59)
+    monkeypatch.setattr(clock, "now", lambda: at)
+    await start(*([first, second] if known_to == "spool" else [first]))
+    report = await first.take_in()
+    await first.stop()
+    if known_to != "spool":
+        await start(second)
+    if known_to == "notify":
+        stored = ReportProgress(reported_at=at, acknowledged_at=None, resolved_at=None)
+        second.bus.answer(FollowReport, stored.model_copy(update={"utility": report.utility}))
+    at += timedelta(seconds=2)
+
+    retry = await second.take_in()
+
+    assert (retry.reference == report.reference) == (known_to != "nobody")
+    assert list(second.spool.references()) == [retry.reference]
 
 
 async def test_different_reports_under_one_reference_both_survive(

@@ -23,6 +23,8 @@ docs/behaviour/accounts.md:
 docs/behaviour/case-page.md:
   for at most 60 seconds after: services.cases.search.store.presence:LIFETIME
 docs/behaviour/emergencies.md:
+  more than 3 seconds late: services.notify.incidents.urgent_work:LATE
+  waits up to 15 seconds: services.notify.incidents.urgent_work:LIFELINE_REPORTS_WITHIN
   5 minutes at severity 1: services.notify.on_call.rules.escalation:ESCALATE_AFTER[1]
   15 minutes at severity 2: services.notify.on_call.rules.escalation:ESCALATE_AFTER[2]
   otherwise 60 minutes: services.notify.on_call.rules.escalation:ESCALATE_AFTER[3]

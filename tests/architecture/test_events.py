@@ -11,7 +11,7 @@ import pytest
 from services.cases.contract.events.case_event import CaseEvent
 from services.chassis.messages import Event, events_exchange
 from services.chassis.transport import bindings
-from services.chassis.transport.declare import EXTRA_LISTENERS, declare
+from services.chassis.transport.declare import LIFELINE_EVENTS, declare
 from services.chassis.transport.specs import service_class
 from services.identity.contract.events.sessions import SessionEnded
 from tests.architecture.checks import meanings
@@ -59,13 +59,12 @@ def test_every_event_is_published(service: str) -> None:
 
 def test_every_event_has_a_consumer() -> None:
     received = {event for service in SERVICES for event in subscriptions(service)}
-    extra = {(source, kind) for source, kinds in EXTRA_LISTENERS.values() for kind in kinds}
     none_of(
         f"{event.publisher()}: nobody hears {event.__name__}"
         for event in every_event()
         if not event.audit_only
         and event not in received
-        and (event.publisher(), event.type_name()) not in extra
+        and (event.publisher(), event.type_name()) not in LIFELINE_EVENTS
         and not gateway_receives(event, python("gateway"))
         and event.__name__ not in UNHEARD
     )
@@ -113,9 +112,8 @@ def test_every_subscription_is_to_a_published_event() -> None:
         if event not in reported
     )
     none_of(
-        f"{queue} waits for {kind} of {source}, which nobody tells"
-        for queue, (source, kinds) in EXTRA_LISTENERS.items()
-        for kind in kinds
+        f"the lifeline waits for {kind} of {source}, which nobody tells"
+        for source, kind in LIFELINE_EVENTS
         if (source, kind) not in types
     )
 

@@ -17,7 +17,8 @@ from sqlalchemy import CursorResult, create_engine, text
 
 from deploy.local.description import Description
 from tests.journeys.breaking import RECOVERY_SECONDS, create_client, dying_once, without
-from tests.journeys.conftest import STAFF
+from tests.journeys.cases import approved
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
@@ -201,6 +202,30 @@ def test_report_during_a_notify_outage_reaches_the_duty_centre(
 
     until(acknowledged, within=RECOVERY_SECONDS, what="the acknowledged incident")
     assert len(calls_about(testbed, "4001")) == 1
+
+
+def test_urgent_order_during_a_notify_outage_rings_once(
+    testbed: Description, people: ExitStack
+) -> None:
+    case_id = approved(testbed, "RORM")
+    firm, officer = create_client(testbed, people), create_client(testbed, people, "operator")
+    firm.log_in(*FIRM_ADMIN)
+    officer.log_in(*STAFF["duty"])
+    body = {"kind": "shut_off", "urgent": True, "details": {"description": "Brudd, nummer 4501."}}
+    with without(testbed, "notify"):
+        firm.post(f"/cases/{case_id}/orders", body)
+        [call] = until(
+            lambda: calls_about(testbed, "4501"), within=RECOVERY_SECONDS, what="the ring"
+        )
+        press(testbed, call)
+
+    def acknowledged() -> bool:
+        incidents = officer.request("GET", "/operator/incidents").json().get("items", [])
+        ours = [each for each in incidents if "4501" in each["description"]]
+        return [(x["state"], bool(x["reporter_phone"])) for x in ours] == [("acknowledged", True)]
+
+    until(acknowledged, within=RECOVERY_SECONDS, what="the order's acknowledged incident")
+    assert len(calls_about(testbed, "4501")) == 1
 
 
 def test_overdue_escalation_runs_once_after_notify_restarts(

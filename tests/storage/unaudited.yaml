@@ -12,4 +12,4 @@ In the case's timeline, the incident's log or the delivery log instead:
 A counter:
   [claim_resident_message, note_manual_question]
 Audited, except as a dry run, a repeat, a confirmation or the initial setup:
-  [import_person, import_users, import_firms, update_firm, set_rules]
+  [import_person, import_users, import_firms, update_firm, set_rules, report_emergency]

@@ -20,19 +20,16 @@ log = logger(__name__)
 CONNECTION_ATTEMPTS, SECONDS_BETWEEN_ATTEMPTS = 6000, 0.3
 """Retry for half an hour: the broker starts at the same time, and slowly on a busy machine."""
 LIFELINES_EXCHANGE = "lifeline.events"
-EXTRA_LISTENERS = {
-    "lifeline.standdown": (
-        "notify",
-        (
-            "page_accepted.v1",
-            "incident_acknowledged.v1",
-            "incident_resolved.v1",
-            "source_resolved.v1",
-            "on_call_changed.v1",
-        ),
-    )
-}
-"""Queues of processes other than services: the lifeline receives events that cancel its calls."""
+LIFELINES_QUEUE = "lifeline.standdown"
+LIFELINE_EVENTS = (
+    ("notify", "page_accepted.v1"),
+    ("notify", "incident_acknowledged.v1"),
+    ("notify", "incident_resolved.v1"),
+    ("notify", "source_resolved.v1"),
+    ("notify", "on_call_changed.v1"),
+    ("cases", "order_placed.v1"),
+)
+"""The publishers and types of the events that start, cancel or redirect the lifeline's calls."""
 
 
 def declare(channel: BlockingChannel) -> None:
@@ -43,10 +40,6 @@ def declare(channel: BlockingChannel) -> None:
         declare_exchanges(channel, service)
     for service in topology.SERVICES:
         declare_queues(channel, service, bindings)
-    for queue, (source, types) in EXTRA_LISTENERS.items():
-        channel.queue_declare(queue, durable=True, arguments=topology.quorum(source))
-        for event_type in types:
-            channel.queue_bind(queue, events_exchange(source), event_type)
     declare_lifelines(channel)
     declare_transient_queue(channel, topology.DISCARD_QUEUE, {"x-max-length": 0})
     for exchange, key in _routes(bindings, topology.DISCARD_QUEUE):
@@ -54,10 +47,11 @@ def declare(channel: BlockingChannel) -> None:
 
 
 def declare_lifelines(channel: BlockingChannel) -> None:
-    """Declare the exchange from which each lifeline replica gets its own copy of its events."""
-    source, types = EXTRA_LISTENERS["lifeline.standdown"]
+    """Declare the lifelines' shared queue, and the exchange that gives each its own copy."""
+    channel.queue_declare(LIFELINES_QUEUE, durable=True, arguments=topology.quorum("notify"))
     channel.exchange_declare(LIFELINES_EXCHANGE, "fanout", durable=True, internal=True)
-    for event_type in types:
+    for source, event_type in LIFELINE_EVENTS:
+        channel.queue_bind(LIFELINES_QUEUE, events_exchange(source), event_type)
         channel.exchange_bind(LIFELINES_EXCHANGE, events_exchange(source), event_type)
 
 

@@ -5,14 +5,13 @@ from __future__ import annotations
 from datetime import timedelta
 from itertools import count
 
-from services.cases.contract.events.orders import OrderFacts, OrderPlaced, UrgentOrderRegistered
+from services.cases.contract.events.orders import OrderPlaced, UrgentOrderRegistered
 from services.cases.contract.events.urgent_work import ApplicationOwed, DocumentationOwed
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
 from services.chassis.norway import parse_phone
 from services.notify.contract.events.incidents import IncidentReported
-from services.notify.contract.references import reference_for
-from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
+from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentFacts
 from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
@@ -25,15 +24,16 @@ from services.notify.incidents import water
 from services.notify.incidents.following import log_water, notify_order, publish_fact
 from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.order_reports import COUNTED_TOGETHER, is_same_order, order_report
 from services.notify.incidents.pager import new_incident, page_first
 from services.notify.incidents.store import incidents
 from services.notify.on_call.store import phones
 from services.notify.outages import store as outages
 
-COUNTED_TOGETHER = timedelta(minutes=10)
-"""The window in which a firm's urgent orders are counted for batching, like a source's reports."""
-URGENT_ORDER = 2
-"""The severity of an urgent order: serious, but not reported as dangerous."""
+LATE = timedelta(seconds=3)
+"""The age of an order's event at which the lifeline may have called about it."""
+LIFELINE_REPORTS_WITHIN = timedelta(seconds=15)
+"""How long a late order's first page waits for the gateway to report the lifeline's call."""
 
 
 def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed) -> None:
@@ -99,6 +99,7 @@ def notify_documentation_owed(work: Work, event: DocumentationOwed) -> None:
 def page_for_order(work: Work, event: OrderPlaced) -> None:
     """Create an incident for an urgent order and page the duty centre, if there is one.
 
+    If the lifeline's copy of the order arrived first, its incident is completed instead.
     Raises RecipientUnknown, so that the event is retried, until a callback number is known.
     """
     if not uses(work.session, work.actor.utility, "duty_centre"):
@@ -112,51 +113,48 @@ def page_for_order(work: Work, event: OrderPlaced) -> None:
     phone = _first_number(mobile, utility.duty_phone, *duty)
     if phone is None:
         raise RecipientUnknown
-    kind = in_language(order.kind_title, "nb")
-    text = " ".join(part for part in (event.description, event.on_site) if part)
-    source = f"firm:{order.firm.firm_id}"
-    earlier = incidents.count_from(
-        work.session, utility.utility, source, work.now - COUNTED_TOGETHER
-    )
-    report = EmergencyReport(
-        reference=_free_reference(work, order),
-        utility=utility.utility,
-        reported_at=work.cause.at if work.cause else work.now,
-        place=Place(address=event.place[:200]),
-        description=f"Hastebestilling: {kind}. {text}"[:2000],
-        severity=URGENT_ORDER,
-        source=source,
-        source_count=earlier + 1,
-        reporter=Reporter(
-            name=contact.name if contact else order.firm.name,
-            phone=phone,
-            orgnr=order.firm.orgnr,
-        ),
-    )
-    incident = new_incident(work, report)
-    incident.facts = IncidentFacts(
+    report = _report_of(work, event)
+    since = work.now - COUNTED_TOGETHER
+    earlier = incidents.count_from(work.session, utility.utility, report.source, since)
+    if order.kind in ("shut_off", "turn_on"):
+        outages.lock(work.session, utility.utility)
+    new = new_incident(work, report.model_copy(update={"source_count": earlier + 1}))
+    is_new = incidents.add(work.session, new)
+    incident = incidents.lock(work.session, report.reference) or new
+    if incident.facts.get("order_id") == order.order_id:
+        return
+    reporter = incident.report["reporter"]
+    reporter = {**reporter, "phone": reporter["phone"] or phone}
+    incident.report = {**incident.report, "reporter": reporter}
+    facts = IncidentFacts(
         orgnr=order.firm.orgnr,
         firm=order.firm.name,
         case_number=event.number or "",
         case_id=event.case_id,
         order_id=order.order_id,
-    ).model_dump()
-    if incidents.add(work.session, incident):
+    )
+    incident.facts = facts.model_dump() | {name: x for name, x in incident.facts.items() if x}
+    if is_new:
         work.emit(IncidentReported(reference=incident.reference, severity=incident.severity))
-        if order.kind in ("shut_off", "turn_on"):
-            outages.lock(work.session, incident.utility)
-            _link_outages(work, work.session.get_one(Incident, incident.reference), event)
-        page_first(work, work.session.get_one(Incident, incident.reference))
+    _link_outages(work, incident, event)
+    if is_new and work.now - report.reported_at > LATE:
+        incident.escalate_at = work.now + LIFELINE_REPORTS_WITHIN
+    elif is_new:
+        page_first(work, incident)
 
 
-def _free_reference(work: Work, order: OrderFacts) -> str:
-    """Derive an unused incident reference from the order; stable if the event is redelivered."""
+def _report_of(work: Work, event: OrderPlaced) -> EmergencyReport:
+    """Return the order's report, under a reference that no other incident has."""
+    at = work.cause.at if work.cause else work.now
     for attempt in count():
-        reference = reference_for(f"{work.actor.utility}:{order.number}:{attempt}")
-        known = work.session.get(Incident, reference)
-        if known is None or known.facts.get("order_id") == order.order_id:
+        report = order_report(event, work.actor.utility, at, attempt)
+        known = work.session.get(Incident, report.reference)
+        if known is None or (
+            is_same_order(report, known.source)
+            and known.facts.get("order_id") in (None, "", event.order.order_id)
+        ):
             break
-    return reference
+    return report
 
 
 def _first_number(*numbers: str | None) -> str | None:

@@ -1,4 +1,4 @@
-"""Consume notify's events, when the broker is up, to cancel calls and update the on-call list."""
+"""Consume events while the broker is up: urgent orders, notify's pages and the on-call list."""
 
 from __future__ import annotations
 
@@ -9,11 +9,14 @@ from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import AMQPError
 from pika.spec import Basic
 
+from services.cases.contract.events.orders import OrderPlaced
 from services.chassis import clock
 from services.chassis.connections import broker_parameters
 from services.chassis.logging import logger
-from services.chassis.messages import Envelope
+from services.chassis.messages import Envelope, is_practice
+from services.chassis.messages.modules import unavailable_modules
 from services.chassis.private_queue import PrivateQueue
+from services.chassis.settings import settings
 from services.notify.contract.events.incidents import (
     IncidentAcknowledged,
     IncidentResolved,
@@ -21,6 +24,7 @@ from services.notify.contract.events.incidents import (
     SourceResolved,
 )
 from services.notify.contract.events.on_call import OnCallChanged
+from services.notify.incidents.order_reports import order_report
 from services.notify.lifeline.metrics import BROKER, STAND_DOWNS
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.replicas import Replicas
@@ -87,7 +91,7 @@ class Listener:
     def _handle(self, channel: BlockingChannel, method: Basic.Deliver, body: bytes) -> None:
         """Acknowledge an event once its effect is on disk.
 
-        Reject anything that is not notify's event.
+        Reject an event that its publisher did not send.
         """
         tag = method.delivery_tag or 0
         try:
@@ -99,10 +103,13 @@ class Listener:
         channel.basic_ack(tag)
 
     def take(self, envelope: Envelope) -> None:
-        """Cancel pending calls or update the on-call list.
+        """Spool an urgent order, cancel pending calls or update the on-call list.
 
         Raises ValueError for another service's event.
         """
+        if (envelope.source, envelope.type) == (OrderPlaced.publisher(), OrderPlaced.type_name()):
+            self._spool_order(OrderPlaced.model_validate(envelope.data), envelope.utility)
+            return
         if envelope.source != PageAccepted.publisher():
             raise ValueError("another service's event")
         if envelope.type == OnCallChanged.type_name():
@@ -111,6 +118,12 @@ class Listener:
             self._spool.note_stood_down(references, clock.now())
             if self._has_metrics:
                 STAND_DOWNS.inc()
+
+    def _spool_order(self, event: OrderPlaced, utility: str) -> None:
+        """Date the report now: an event that was late for the lifeline was late for notify too."""
+        can_call = "duty_centre" not in unavailable_modules(settings().telephony)
+        if event.order.urgent and event.has_duty_centre and can_call and not is_practice(utility):
+            self._spool.add_order(order_report(event, utility, clock.now()))
 
 
 class LiveListener(Listener):

@@ -1,4 +1,4 @@
-"""The spool folder: reports written by the gateway, and marker files that record their handling."""
+"""The spool folder: emergency reports, and marker files that record their handling."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from services.chassis import tracing
 from services.chassis.disk import flush_folder, write_atomically
 from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.incidents.order_reports import COUNTED_TOGETHER
 from services.notify.lifeline.report import bare_report, read_report
 
 log = logger(__name__)
@@ -35,6 +36,25 @@ class Spool:
         """Both listeners may write the same marker, through the same temporary file."""
         self._open: dict[str, EmergencyReport] = {}
         """A cache of the unmarked reports from the last scan, by file name."""
+        self._orders: list[EmergencyReport] = []
+        """The recent orders, for batching. A restart resets them, which allows a few more calls."""
+
+    def add_order(self, report: EmergencyReport) -> None:
+        """Spool an urgent order once. The gateway then treats it like a report of its own."""
+        file, since = (
+            self._folder / f"{report.reference}.json",
+            report.reported_at - COUNTED_TOGETHER,
+        )
+        with self._writing:
+            if not file.exists():
+                recent = [each for each in self._orders if each.reported_at > since]
+                count = 1 + sum(
+                    (each.utility, each.source) == (report.utility, report.source)
+                    for each in recent
+                )
+                counted = report.model_copy(update={"source_count": count})
+                write_atomically(file, counted.model_dump_json())
+                self._orders = [*recent, report]
 
     def ensure_readable(self) -> None:
         """Raises OSError when the folder cannot be listed."""

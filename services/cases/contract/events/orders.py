@@ -114,6 +114,8 @@ class OrderPlaced(OrderEvent):
     description: str = ""
     on_site: str = ""
     """The contact person on site."""
+    has_duty_centre: bool = False
+    """Whether the utility uses the duty centre; False in events of earlier releases."""
 
 
 class OrderUnanswered(OrderEvent):

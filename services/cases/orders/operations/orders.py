@@ -40,7 +40,7 @@ from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
 from services.cases.orders.turn_ons import TurnOn, refused_as_turn_on
-from services.cases.store import order_rules, orders
+from services.cases.store import identity, order_rules, orders
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Question
@@ -122,6 +122,7 @@ def _place(case: LockedCase, request: PlaceOrder, shut_off_id: str = "") -> Lock
         zone_email=order.zone_email,
         description=details.description,
         on_site=details.on_site,
+        has_duty_centre=identity.uses(work.session, work.actor.utility, "duty_centre"),
     )
     return order
 

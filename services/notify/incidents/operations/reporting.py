@@ -22,6 +22,7 @@ from services.notify.contract.types.incidents import IncidentRow
 from services.notify.incidents import water
 from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.order_reports import is_same_order
 from services.notify.incidents.pager import new_incident, note_first_page, page_first
 from services.notify.incidents.reporters import queue_status_link
 from services.notify.incidents.store import incident_log, incidents
@@ -36,17 +37,20 @@ def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
     """Store a report, idempotently by reference, and page the person on call.
 
     Reports beyond a source's first few are batched. The first page is skipped if the lifeline has
-    already called or the incident is acknowledged; escalation continues as usual.
+    already called or the incident is acknowledged; escalation continues as usual. That also
+    decides the first page of an urgent order whose event arrived before the lifeline's copy.
     """
     incident = new_incident(work, request.report)
     is_new = incidents.add(work.session, incident)
     incident = incidents.lock(work.session, request.report.reference) or incident
-    if request.report.reported_at - incident.reported_at > RETRY_WINDOW:
+    is_order = is_same_order(request.report, incident.source)
+    if request.report.reported_at - incident.reported_at > RETRY_WINDOW and not is_order:
         report = request.report.model_copy(update={"reference": reference_for(incident.reference)})
         return report_emergency(request.model_copy(update={"report": report}), work)
     if is_new:
         reported = IncidentReported(reference=incident.reference, severity=incident.severity)
         work.emit(reported, utility=incident.utility)
+    if is_new or (is_order and incident.rung_steps == 0 and incident.state == incidents.OPEN):
         if request.paged_by_lifeline or request.taken:
             note_first_page(work, incident)
         else:

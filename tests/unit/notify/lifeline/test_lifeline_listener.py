@@ -11,14 +11,14 @@ import pika
 import pytest
 
 from services.chassis.messages import Envelope, Event
-from services.chassis.transport.declare import EXTRA_LISTENERS
+from services.chassis.transport.declare import LIFELINE_EVENTS
 from services.notify.contract.events.incidents import (
     IncidentAcknowledged,
     IncidentResolved,
     PageAccepted,
     SourceResolved,
 )
-from services.notify.lifeline.listener import QUEUE, Listener
+from services.notify.lifeline.listener import Listener
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.spool import Spool
 
@@ -65,7 +65,7 @@ def test_call_is_cancelled_when_paged_acknowledged_or_closed(
 ) -> None:
     consume(tmp_path, event)
     assert stood_down(tmp_path) == references
-    assert event.type_name() in EXTRA_LISTENERS[QUEUE][1], "and its queue gets the event"
+    assert ("notify", event.type_name()) in LIFELINE_EVENTS, "and its queue gets the event"
 
 
 def test_event_from_another_service_does_not_cancel_the_call(tmp_path: Path) -> None:

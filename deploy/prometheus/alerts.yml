@@ -85,6 +85,10 @@ groups:
         for: 5m
         labels: { severity: urgent }
         annotations: { summary: "A provider rejects our account for {{ $labels.account }}; check {{ $labels.setting }}" }
+      - alert: OnCallPhoneBlocked
+        expr: max by (utility) (on_call_phones_blocked) > 0
+        labels: { severity: soon }
+        annotations: { summary: "An on-call phone at {{ $labels.utility }} has blocked the portal's SMS" }
       - alert: MailSetAside
         expr: max by (process) (inbound_mails_set_aside) > 0
         for: 5m

@@ -24,6 +24,9 @@ DELIVERED_AFTER = 0.2
 """Seconds from one status to the next."""
 ERROR_OF = {"undelivered": 30003, "failed": 30008}
 """30003 unreachable handset, 30008 unknown error: https://www.twilio.com/docs/api/errors."""
+OPT_OUT = {"STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "REVOKE", "OPTOUT"}
+OPT_IN = {"START", "YES", "UNSTOP"}
+"""Twilio's default keywords: https://www.twilio.com/docs/messaging/tutorials/advanced-opt-out."""
 
 
 class Texting:
@@ -47,6 +50,15 @@ class Texting:
         self._ledger.add(sms)
         if sms.arrived:
             self._soon(SENT_AFTER, sms, "sent", fault)
+
+    def has_opted_out(self, person: str, sender: str) -> bool:
+        """Return whether the person's latest keyword to this Twilio number was an opt-out."""
+        words = (
+            each.body.strip().upper()
+            for each in self._ledger.of_person(person)
+            if isinstance(each, Sms) and (each.to, each.carrier) == (sender, "twilio")
+        )
+        return next((word in OPT_OUT for word in words if word in OPT_OUT | OPT_IN), False)
 
     def resume(self) -> None:
         """Resume the delivery of SMS that were in flight before a restart."""
@@ -87,7 +99,7 @@ class Texting:
             self._ledger.change(sms, status="failed")
             return sms
         for verb in verbs:
-            if isinstance(verb, twiml.Text):
+            if isinstance(verb, twiml.Text) and not self.has_opted_out(person, to):
                 self._answer(sms, verb)
         return sms
 

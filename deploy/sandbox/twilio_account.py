@@ -42,6 +42,8 @@ def ensure_may_text(world: World, sender: str, to: str) -> None:
         raise Refused(400, 21608, "The 'To' number is not verified for this account")
     if to.startswith(tuple(accounts.no_sms_to)):
         raise Refused(400, 21408, "Permission to send an SMS has not been enabled for the region")
+    if world.texting.has_opted_out(to, sender):
+        raise Refused(400, 21610, "Attempt to send to unsubscribed recipient")
 
 
 def _ensure_active(world: World) -> None:

@@ -24,6 +24,7 @@ from gateway.platform.state import gateway_of
 from gateway.platform.texts import texts
 from services.chassis import clock
 from services.chassis.messages import Command
+from services.notify.contract.operations.on_call import RecordSmsBlock
 from services.notify.contract.operations.subscriptions import EndSubscriptionsByText
 from services.notify.contract.operations.taking import AcknowledgeByText
 from services.notify.contract.telephony import TWILIO_VOICE
@@ -32,6 +33,13 @@ from services.notify.contract.types.incidents import TextAnswer
 router = APIRouter(prefix="/hooks/twilio", include_in_schema=False)
 Reference = Annotated[str, Query(max_length=20)]
 More = Annotated[int, Query(ge=0)]
+BLOCKS_SMS = dict.fromkeys(
+    ("STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "REVOKE", "OPTOUT"), True
+) | dict.fromkeys(("START", "YES", "UNSTOP"), False)
+"""The replies after which Twilio itself blocks, or unblocks, our SMS to the sender.
+
+https://www.twilio.com/docs/messaging/tutorials/advanced-opt-out
+"""
 
 
 @router.post("/status")
@@ -53,6 +61,9 @@ async def status(
 async def incoming_sms(http: Request, params: Signed) -> Response:
     """Acknowledge an alarm on `1`, or unsubscribe on `STOPP`. Unknown senders get no reply."""
     phone, text = params.get("From", ""), params.get("Body", "")
+    if (blocked := BLOCKS_SMS.get(text.strip().upper())) is not None:
+        block, key = RecordSmsBlock(phone=phone, blocked=blocked), params.get("MessageSid", "")
+        await gateway_of(http).services.call(block, key=f"{key}.block", trace=http.scope["trace"])
     is_one = is_acknowledgement(text)
     taking = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one)
     request: Command[TextAnswer] = EndSubscriptionsByText(phone=phone) if is_stop(text) else taking

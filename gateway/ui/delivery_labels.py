@@ -5,6 +5,7 @@ from __future__ import annotations
 from gateway.platform.texts import texts
 from gateway.ui.audit_labels import tag_label
 from services.chassis.i18n import Language
+from services.notify.contract.telephony import is_blocked_by_recipient
 
 WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "sveve", "provider")
 """Prefixes of delivery errors that carry a provider's code, which is shown for troubleshooting."""
@@ -20,6 +21,8 @@ def problem(error: str, language: Language) -> str:
 
     Exception class names are left as they are, so that they can be searched for in the logs.
     """
+    if is_blocked_by_recipient(error):
+        return texts().text("delivery_problem.blocked", language)
     name, _, code = error.partition(" ")
     if name in WITH_CODE and code:
         return texts().text(f"delivery_problem.{name}", language, code=code)

@@ -118,6 +118,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "portal": caller.portal,
         "modules_off": modules_off(request, caller),
         "has_sms": has_sms(request),
+        "sms_sender": gateway.settings.twilio_from,
         "csrf": caller.csrf,
         "whose": caller.whose,
         "new_key": new_id,

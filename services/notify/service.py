@@ -149,6 +149,7 @@ class NotifyService:
         public_notices_sweeps.purge_unconfirmed_subscriptions, every=3600
     )
     announce_coming_shifts = sweep(on_call_sweeps.announce_coming_shifts, every=3600)
+    report_blocked_phones = sweep(on_call_sweeps.report_blocked_phones, every=30)
     mail_news = sweep(news_sweeps.mail_news, every=10)
     send_digests = sweep(delivery_sweeps.send_digests, every=30)
     purge_unconfirmed_readers = sweep(news_sweeps.purge_unconfirmed_readers, every=3600)

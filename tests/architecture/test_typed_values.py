@@ -79,6 +79,7 @@ EXEMPT = {
     "AcknowledgeIncident.phone": "from the telephone provider",
     "AcknowledgeByText.phone": "from the telephone provider",
     "EndSubscriptionsByText.phone": "from the telephone provider",
+    "RecordSmsBlock.phone": "from the telephone provider",
     "HearIncident.phone": "from the telephone provider",
     "PassOnIncident.phone": "from the telephone provider",
 }

@@ -37,4 +37,4 @@ It is a step of a login, an enrolment or a confirmation by link:
    ResetPassword, ResendRegistrationCode, ProveMobile, ProveEmail, SendStepUpCode, AskStepUpPasskey, StepUp]
 The installation, the gateway or a provider sends it:
   [ImportFirm, ImportPerson, ConfigureUtility, ConfigureZone, ConfigureContact, ClaimResidentMessage, RecordDeliveryStatus,
-   NoteManualQuestion, AcknowledgeByText]
+   NoteManualQuestion, AcknowledgeByText, RecordSmsBlock]

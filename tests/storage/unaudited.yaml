@@ -8,7 +8,7 @@ A step of a login, an enrolment or a subscription, whose outcome is audited:
 The user's own view:
   [read_messages, report_presence, mark_case_seen, save_view, drop_view, choose_queue_columns, act_for, rename_passkey, end_introduction]
 In the case's timeline, the incident's log or the delivery log instead:
-  [settle_question, acknowledge_incident, pass_on_incident, send_status_link, record_delivery_status, send_webhook_test]
+  [settle_question, acknowledge_incident, pass_on_incident, send_status_link, record_delivery_status, record_sms_block, send_webhook_test]
 A counter:
   [claim_resident_message, note_manual_question]
 Audited, except as a dry run, a repeat, a confirmation or the initial setup:

@@ -30,3 +30,11 @@ def fallback_name(auth_token: str, utility: str) -> str:
     """Return the secret file name of the static TwiML that Twilio uses when the gateway is down."""
     proof = hmac.new(auth_token.encode(), f"fallback\0{utility}".encode(), hashlib.sha256)
     return f"{utility}-{proof.hexdigest()[:32]}.xml"
+
+
+def is_blocked_by_recipient(problem: str) -> bool:
+    """Return whether a delivery failed because the phone has sent `STOP` to our Twilio number.
+
+    https://www.twilio.com/docs/api/errors/21610, in the API's response or a status callback.
+    """
+    return problem in ("twilio 21610", "provider 21610")

@@ -9,6 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
 from services.chassis.wake import wake_later
 from services.notify.contract.events.contacts import AddressBounced
+from services.notify.contract.telephony import is_blocked_by_recipient
 from services.notify.delivery import paging
 from services.notify.delivery.enqueue import LANES, readdress
 from services.notify.delivery.messages.catalogue import messages
@@ -43,6 +44,7 @@ from services.notify.delivery.store import (
     deliveries,
     phone_use,
     preferences,
+    sms_blocks,
     text_slots,
 )
 from services.notify.delivery.store.deliveries import NewDelivery, Task
@@ -397,9 +399,14 @@ class LockedDelivery:
             self._fail(f"provider {error}" if error else "not delivered")
         else:
             self._end(reached, None)
+        if (row.channel, reached) == ("sms", "delivered"):
+            sms_blocks.clear(self.work.session, row.recipient, row.sent_at)
 
     def _fail(self, problem: str) -> None:
         self._end("failed", problem)
+        if is_blocked_by_recipient(problem):
+            at = self.row.sent_at or self.work.now
+            sms_blocks.record(self.work.session, self.row.recipient, at, blocked=True)
         self._paging.failed(self.work, self.row)
 
     def _end(self, state: State, problem: str | None) -> None:

@@ -3,7 +3,7 @@
 from alembic import op
 
 revision = "notify_0049"
-down_revision = "notify_0046"
+down_revision = "notify_0048"
 branch_labels = None
 depends_on = None
 

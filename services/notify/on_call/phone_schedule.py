@@ -31,15 +31,22 @@ def publish(work: Work, utility: str) -> None:
     told_until = until if shifts else None
     revision = on_call.next_revision(work.session, utility, told_until, work.now)
     phones = on_call.phones(work.session, utility)
-    rotations = (each for line in plan.lines for each in plan.planned(line, work.now))
-    people = {person for each in rotations for person in each.people}
-    people |= {each.person for overrides in plan.overrides.values() for each in overrides}
-    owners = (contacts.staff_by_mobile(work.session, utility, phone) for phone in phones)
-    people |= {each.person_id for each in owners if each}
+    people = people_on_call(work, utility)
     changed = OnCallChanged(
         utility_id=utility, revision=revision, phones=phones, shifts=shifts, people=sorted(people)
     )
     work.emit(changed, utility=utility)
+
+
+def people_on_call(work: Work, utility: str) -> set[str]:
+    """Return the ids of those who have a present or coming shift, or a fallback phone."""
+    plan = roster.roster(work.session, utility, work.now)
+    rotations = (each for line in plan.lines for each in plan.planned(line, work.now))
+    people = {person for each in rotations for person in each.people}
+    people |= {each.person for overrides in plan.overrides.values() for each in overrides}
+    phones = on_call.phones(work.session, utility)
+    owners = (contacts.staff_by_mobile(work.session, utility, phone) for phone in phones)
+    return people | {each.person_id for each in owners if each}
 
 
 def publish_for_person(work: Work, person_id: str) -> None:

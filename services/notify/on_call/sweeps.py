@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.notify.on_call import phone_schedule
+from services.notify.on_call import blocked_phones, phone_schedule
 from services.notify.on_call.store import phones
 
 
@@ -13,3 +13,8 @@ def announce_coming_shifts(work: Work) -> int:
     for utility in utilities:
         phone_schedule.publish(work, utility)
     return len(utilities)
+
+
+def report_blocked_phones(work: Work) -> int:
+    """Raise the alarm for on-call phones that block our SMS; return the number of new mails."""
+    return blocked_phones.report(work)

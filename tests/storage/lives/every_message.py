@@ -35,6 +35,7 @@ from services.notify.contract.operations.roster import MakeOverride, SetRotation
 from services.notify.contract.operations.seminars import PublishSeminar, ThankForSeminar
 from services.notify.contract.operations.sign_ups import SignUpForSeminar
 from services.notify.contract.references import reference_for
+from services.notify.contract.types.on_call import BlockedPhone
 from services.notify.delivery import account_alarms, digests
 from services.notify.delivery.model.deliveries import Delivery, RejectedAccount
 from services.notify.delivery.store import preferences
@@ -46,6 +47,7 @@ from services.notify.news.model import News
 from services.notify.notifications.reactions import cases as case_reactions
 from services.notify.notifications.reactions import identity as account_reactions
 from services.notify.notifications.reactions.opinions import MESSAGES as OPINION_EVENTS
+from services.notify.on_call import blocked_phones
 from services.notify.public_notices import alerts, approval
 from services.notify.public_notices.model import Subscription
 from services.notify.publishing import release
@@ -165,6 +167,8 @@ class Office:
             fault = RejectedAccount(setting="SMTP_USER", since=work.now)
             account_alarms._text_administrators(work, fault)
             account_alarms.report_set_aside(work, 1, "portalen@liv.example")
+            blocked = BlockedPhone(phone=OUTSIDERS_MOBILE, name="", since=work.now)
+            blocked_phones._mail(work, self.utility, blocked)
             for firm_id in (self.firm["firm_id"], ""):
                 hook = SimpleNamespace(webhook_id="w", name="Ordre", utility=self.utility)
                 hook.firm_id = firm_id

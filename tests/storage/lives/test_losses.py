@@ -91,7 +91,8 @@ AUDIENCES = {
         owner_objected_staff part_delivered_anew proposal_declined supplement_sent takeover_agreed
         test_alarm time_request_ended time_requested turn_on_cancelled webhook_expiring_staff
         webhook_secret_issued_staff webhook_stopped_staff repaired_water_off
-        access_request_due order_unanswered work_late mail_set_aside shielding_in_force""",
+        access_request_due order_unanswered work_late mail_set_aside shielding_in_force
+        sms_blocked""",
     # A colleague, whoever else has lost a right.
     "colleague": "incident_handed_on test_alarm_untaken test_call text_answer",
     # A colleague, because of the loss.

@@ -101,6 +101,9 @@ CASES = {
         {'audit_peak_reads{tag="document_read"}': "300 300 301x9"}, 1, 2, {"tag": "document_read"}
     ),
     "LoginsFail": Case({"audit_failed_logins": "50 50 51x9"}, 1, 2, {}),
+    "OnCallPhoneBlocked": Case(
+        {'on_call_phones_blocked{utility="fjordby"}': "0 1x9"}, 0, 1, {"utility": "fjordby"}
+    ),
     "MailSetAside": Case({'inbound_mails_set_aside{process="notify"}': "0 1x9"}, 5, 6, NOTIFY),
     "RequestsBreak": Case(
         {
@@ -178,6 +181,7 @@ SHARED_STATE = (
     "EventsWait",
     "AccountRejected",
     "MailSetAside",
+    "OnCallPhoneBlocked",
     "FilesWait",
     "ArchiveBehind",
     "BackupMissing",

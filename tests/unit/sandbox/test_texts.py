@@ -169,3 +169,16 @@ def test_a_number_can_be_looked_up(twilio: Client) -> None:
     assert twilio.lookups.v2.phone_numbers("+4712345678").fetch().validation_errors == [
         "INVALID_BUT_POSSIBLE"
     ]
+
+
+def test_stop_blocks_sms_from_that_number_until_start(
+    sandbox: Sandbox, twilio: Client, portal: Portal
+) -> None:
+    portal.will_answer("/hooks/twilio/sms", (200, "<Response><Message>Hei</Message></Response>"))
+    sandbox.http.post("/api/reply", json={"from": PERSON, "body": "Stop"})
+    with pytest.raises(TwilioRestException) as refused:
+        twilio.messages.create(to=PERSON, from_=PORTAL_NUMBER, body="Hei")
+    assert (refused.value.status, refused.value.code) == (400, 21610)
+    assert "Hei" not in [each["body"] for each in sandbox.messages(PERSON)]
+    sandbox.http.post("/api/reply", json={"from": PERSON, "body": "START"})
+    assert twilio.messages.create(to=PERSON, from_=PORTAL_NUMBER, body="Hei").status == "queued"

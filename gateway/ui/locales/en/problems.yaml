@@ -178,3 +178,4 @@ voice:
   property: "Property number {gnr}, unit number {bnr}"
   point: "Position {lat}, {lon}"
   near: "Near {address}"
+sms_blocked_hint: "Have you replied STOP to an SMS from us? Send START to {phone}, and ask for a new code."

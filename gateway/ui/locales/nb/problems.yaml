@@ -178,3 +178,4 @@ voice:
   property: "Gårdsnummer {gnr}, bruksnummer {bnr}"
   point: "Posisjon {lat}, {lon}"
   near: "Ved {address}"
+sms_blocked_hint: "Har du svart STOP på en SMS fra oss? Send START til {phone}, og be om en ny kode."

@@ -178,3 +178,4 @@ voice:
   property: "Gardsnummer {gnr}, bruksnummer {bnr}"
   point: "Posisjon {lat}, {lon}"
   near: "Ved {address}"
+sms_blocked_hint: "Har du svart STOP på ein SMS frå oss? Send START til {phone}, og be om ein ny kode."

@@ -2,7 +2,16 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import SAME_VALUES, SYSTEM, Command, Edit, Nothing, Query, staff
+from services.chassis.messages import (
+    PUBLIC,
+    SAME_VALUES,
+    SYSTEM,
+    Command,
+    Edit,
+    Nothing,
+    Query,
+    staff,
+)
 from services.notify.contract.roles import DUTY
 from services.notify.contract.types.on_call import OnCall, OnCallNow
 
@@ -30,3 +39,16 @@ class AskTestCall(Command[Nothing]):
     """Send a test call and SMS to the caller's mobile. Raises NoMobileKnown."""
 
     access = staff(*DUTY)
+
+
+class RecordSmsBlock(Command[Nothing]):
+    """Record that a phone has blocked our SMS with `STOP`, or unblocked them with `START`.
+
+    Public: the gateway has checked the provider's signature.
+    """
+
+    access = PUBLIC
+    already_done = "A phone may repeat a keyword."
+
+    phone: str
+    blocked: bool

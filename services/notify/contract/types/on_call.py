@@ -59,8 +59,18 @@ class Watches(Message):
     items: list[Watch]
 
 
+class BlockedPhone(Message):
+    """A phone on the roster, or a fallback phone, that has blocked the portal's SMS."""
+
+    phone: str
+    name: str
+    """The owner's name; empty if the number is not a staff member's."""
+    since: datetime
+
+
 class OnCallNow(Message):
     """The current and next shift of each on-call tier; empty if there is no roster."""
 
     now: list[Watch]
     next: list[Watch]
+    blocked: list[BlockedPhone] = []

@@ -10,6 +10,7 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
     "duty": (
         "incident",
         "shift_",
+        "sms_blocked",
         "swap_",
         "test_",
         "report_received",

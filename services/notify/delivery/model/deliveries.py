@@ -139,3 +139,13 @@ class RejectedAccount(Base):
     since: Mapped[datetime]
     tried_at: Mapped[datetime]
     probe_at: Mapped[datetime]
+
+
+class SmsBlock(Base):
+    """Whether a phone has blocked our SMS with `STOP`. The utilities share the sending number."""
+
+    __tablename__ = "sms_block"
+
+    phone: Mapped[str] = mapped_column(primary_key=True)
+    blocked: Mapped[bool]
+    since: Mapped[datetime]

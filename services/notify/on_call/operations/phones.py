@@ -7,13 +7,19 @@ from datetime import timedelta
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing, RoleMissing
 from services.notify.contract.errors import NoMobileKnown
-from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
+from services.notify.contract.operations.on_call import (
+    AskTestCall,
+    GetOnCall,
+    RecordSmsBlock,
+    SetOnCall,
+)
 from services.notify.contract.references import TEST
 from services.notify.contract.types.on_call import OnCall, OnCallNow
 from services.notify.delivery.enqueue import send
+from services.notify.delivery.store import sms_blocks
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.on_call import phone_schedule
+from services.notify.on_call import blocked_phones, phone_schedule
 from services.notify.on_call.rules.roster import next_holder
 from services.notify.on_call.store import phones, roster
 from services.notify.on_call.views import duty_officers, watch, with_former
@@ -55,7 +61,14 @@ def get_on_call(_request: GetOnCall, work: Work) -> OnCallNow:
             for line, shift in present.items()
         ],
         next=[watch(line, shift, known) for line, shift in following.items() if shift],
+        blocked=blocked_phones.blocked_phones(work, work.actor.utility),
     )
+
+
+def record_sms_block(request: RecordSmsBlock, work: Work) -> Nothing:
+    sms_blocks.record(work.session, request.phone, work.now, blocked=request.blocked)
+    blocked_phones.report(work)
+    return Nothing()
 
 
 def ask_test_call(_request: AskTestCall, work: Work) -> Nothing:

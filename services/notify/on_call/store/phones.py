@@ -19,6 +19,11 @@ def phones(session: Session, utility: str) -> list[str]:
     return list(session.scalar(named) or ())
 
 
+def at_any_utility(session: Session) -> set[str]:
+    """Return the fallback phones of all utilities."""
+    return {phone for listed in session.scalars(select(OnCallPhones.phones)) for phone in listed}
+
+
 def phones_version(session: Session, utility: str) -> str:
     """Return a version hash of the fallback phones."""
     return version_of({"phones": phones(session, utility)})

@@ -14,6 +14,7 @@ from gateway.emergency.lane import EmergencyLane
 from gateway.platform.state import Gateway
 from services.chassis import clock
 from services.chassis.messages import Nothing
+from services.notify.contract.operations import on_call
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.subscriptions import EndSubscriptionsByText
@@ -277,3 +278,56 @@ async def test_stopp_unsubscribes_the_sender(client, bus, text):
     reported = {"MessageSid": "SM7", "From": "+4799900050", "Body": text}
     assert "Du er meldt av." in (await provider(client, "/hooks/twilio/sms", reported)).text
     assert [call.request.phone for call in bus.of(EndSubscriptionsByText)] == ["+4799900050"]
+
+
+@pytest.mark.parametrize(
+    ("text", "blocked"),
+    [
+        *((word, [True]) for word in ("STOP", " stop\n", "Cancel", "END", "QUIT", "UNSUBSCRIBE")),
+        *((word, [True]) for word in ("STOPALL", "REVOKE", "OPTOUT")),
+        *((word, [False]) for word in ("START", "yes", "UNSTOP")),
+        *((word, []) for word in ("STOPP", "stop the pump", "1")),
+    ],
+)
+async def test_twilios_keywords_block_and_unblock_the_phone(client, bus, text, blocked):
+    bus.answer(on_call.RecordSmsBlock, Nothing())
+    bus.answer(EndSubscriptionsByText, TextAnswer(outcome="not_on_call"))
+    reported = {"MessageSid": "SM7", "From": "+4799900050", "Body": text}
+    assert (await provider(client, "/hooks/twilio/sms", reported)).status_code == 200
+    assert [call.request.blocked for call in bus.of(on_call.RecordSmsBlock)] == blocked
+
+
+async def test_key_1_acknowledges_one_report_and_reads_out_the_next(client, gateway):
+    """The lifeline has made one call about three reports, and notify is down."""
+    lane, references = gateway.part(EmergencyLane), []
+    for severity, street in ((2, "Kaien 1"), (3, "Kaien 2"), (1, "Kaien 3")):
+        facts = FACTS | {"severity": severity, "place": {"address": street}}
+        references.append((await lane.take_in(facts, street, f"192.0.{severity}.1")).reference)
+        lane.spool.mark(references[-1], "rung", sid="CA1")
+    first, mild, grave = references
+
+    def acknowledged() -> set[str]:
+        return {each for each in references if lane.spool.marked(each, "acked")}
+
+    async def take(reference: str, more: int) -> str:
+        address = f"/hooks/twilio/voice/ack?ref={reference}&more={more}"
+        return (await provider(client, address, {"Digits": "1", "To": "+4799900001"})).text
+
+    said = await take(first, 2)
+    assert acknowledged() == {first}
+    assert "Kaien 3" in said
+    assert f"ack?ref={grave}&amp;more=1" in said
+    assert f"ack?ref={mild}&amp;more=0" in await take(grave, 1)
+    assert "<Gather" not in await take(mild, 0)
+    assert acknowledged() == {*references}
+
+
+@pytest.mark.parametrize("is_notify_up", [True, False])
+async def test_key_1_in_notifys_shared_call_never_passes_over_the_rest(client, bus, is_notify_up):
+    bus.answer(AcknowledgeIncident, incident("A-222222"))
+    if is_notify_up:
+        report = EmergencyReport(reference="A-333333", reported_at=clock.now(), **FACTS)
+        bus.answer(HearIncident, Alarm(report=report, waiting=["A-333333"]))
+    address = "/hooks/twilio/voice/ack?ref=A-222222&more=1"
+    said = (await provider(client, address, {"Digits": "1", "To": "+4799900001"})).text
+    assert ("ack?ref=A-333333" if is_notify_up else "Se etter flere meldinger i portalen") in said

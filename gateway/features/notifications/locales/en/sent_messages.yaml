@@ -38,6 +38,7 @@ sent_message:
   shift_taken: Shift reassigned to someone else
   shift_unmanned: Shift needs cover
   fallback_phone_removed: Fallback phone removed
+  sms_blocked: Alert about blocked SMS
   mail_set_aside: Alert that email needs to be read
   mail_paused: Alert that email is paused
   notice_still_waits: Reminder of a public notice awaiting release
@@ -106,6 +107,7 @@ delivery_problem:
   certificate_for_another_name: The server's certificate is for another name
   certificate_expired: The server's certificate has expired
   certificate_unreadable: The certificate in the setting cannot be read
+  blocked: The recipient has blocked our SMS with STOP, and must reply START to the same number
   twilio: The SMS provider returned {code}
   vonage: The SMS provider returned {code}
   sveve: The SMS provider returned {code}

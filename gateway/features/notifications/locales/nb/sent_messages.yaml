@@ -38,6 +38,7 @@ sent_message:
   shift_taken: Vakt gitt til en annen
   shift_unmanned: Vakt som må få en annen
   fallback_phone_removed: Reservetelefon tatt ut
+  sms_blocked: Varsel om sperret SMS
   mail_set_aside: Varsel om e-post som må leses
   mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigis
@@ -106,6 +107,7 @@ delivery_problem:
   certificate_for_another_name: Tjenerens sertifikat gjelder et annet navn
   certificate_expired: Tjenerens sertifikat er utløpt
   certificate_unreadable: Sertifikatet i innstillingen lar seg ikke lese
+  blocked: Mottakeren har sperret SMS fra oss med STOP, og må svare START til samme nummer
   twilio: SMS-leverandøren svarte {code}
   vonage: SMS-leverandøren svarte {code}
   sveve: SMS-leverandøren svarte {code}

@@ -38,6 +38,7 @@ sent_message:
   shift_taken: Vakt gitt til ein annan
   shift_unmanned: Vakt som må få ein annan
   fallback_phone_removed: Reservetelefon teken ut
+  sms_blocked: Varsel om sperra SMS
   mail_set_aside: Varsel om e-post som må lesast
   mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigivast
@@ -106,6 +107,7 @@ delivery_problem:
   certificate_for_another_name: Sertifikatet til tenaren gjeld eit anna namn
   certificate_expired: Sertifikatet til tenaren har gått ut
   certificate_unreadable: Sertifikatet i innstillinga lèt seg ikkje lese
+  blocked: Mottakaren har sperra SMS frå oss med STOP, og må svare START til same nummer
   twilio: SMS-leverandøren svara {code}
   vonage: SMS-leverandøren svara {code}
   sveve: SMS-leverandøren svara {code}

@@ -5,6 +5,7 @@ on_call:
     second: Backup
     leader: Duty manager
   nobody: No one is on call
+  sms_blocked: "{blocked} has blocked SMS from the portal. Send START from that phone to {phone}."
   unreachable: Cannot be called
   has_it: "{name} is on call now. Arrange cover before you remove their role or access."
   lost_it: "{name} is on call now but can no longer be called. Arrange cover."

@@ -5,6 +5,7 @@ on_call:
     second: Bakvakt
     leader: Vaktleder
   nobody: Ingen har vakt
+  sms_blocked: "{blocked} har sperret SMS fra portalen. Send START fra den telefonen til {phone}."
   unreachable: Kan ikke ringes
   has_it: '{name} har vakt nå. Finn en vikar før du tar bort rollen eller tilgangen.'
   lost_it: '{name} står som vakt nå, men kan ikke lenger ringes. Finn en vikar.'

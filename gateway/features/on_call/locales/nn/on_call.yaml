@@ -5,6 +5,7 @@ on_call:
     second: Bakvakt
     leader: Vaktleiar
   nobody: Ingen har vakt
+  sms_blocked: "{blocked} har sperra SMS frå portalen. Send START frå den telefonen til {phone}."
   unreachable: Kan ikkje ringjast
   has_it: '{name} har vakt no. Finn ein vikar før du tek bort rolla eller tilgangen.'
   lost_it: '{name} står som vakt no, men kan ikkje lenger ringjast. Finn ein vikar.'

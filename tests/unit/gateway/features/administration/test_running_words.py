@@ -54,6 +54,7 @@ def test_every_failure_reason_is_translated() -> None:
 def test_provider_error_label_includes_the_code() -> None:
     assert problem("smtp 550", "nb") == "E-posttjeneren svarte 550"
     assert problem("twilio 21211", "en") == "The SMS provider returned 21211"
+    assert all("START" in problem(f"{by} 21610", "nb") for by in ("twilio", "provider"))
     assert problem("provider 30003", "nn") == "SMS-leverandøren melde 30003"
 
 

@@ -13,6 +13,7 @@ from services.chassis.messages import Overtaken
 from services.notify.contract.operations.escalation import ListEscalationPlans
 from services.notify.contract.operations.handling import WriteIncidentLog
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.on_call import GetOnCall
 from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.roster import ListRosters, SetRotation
 from services.notify.contract.operations.shift_notes import ListShiftNotes
@@ -23,7 +24,7 @@ from services.notify.contract.types.escalation import (
     EscalationStep,
 )
 from services.notify.contract.types.incidents import Incidents, IncidentView
-from services.notify.contract.types.on_call import PersonOnCall, Watch
+from services.notify.contract.types.on_call import BlockedPhone, OnCallNow, PersonOnCall, Watch
 from services.notify.contract.types.roster import Rosters, RosterView, RotationView, SwapView
 from services.notify.contract.types.shift_notes import ShiftNotes
 from tests.support.markup import compact
@@ -315,3 +316,12 @@ async def test_call_button_does_not_call_the_reporter_unknown(
     bus.answer(GetIncident, known.model_copy(update=nameless))
     page = await staff_client.get("/hendelser/A-222222?del=naa", headers=by_cookie("vigdis"))
     assert "Ring innmelderen 90 00 00 77" in page.text
+
+
+async def test_roster_names_a_phone_that_blocks_sms(staff_client: AsyncClient, bus: Bus) -> None:
+    blocked = BlockedPhone(phone="+4799900022", name="Birk", since=clock.now())
+    bus.open_session("vigdis", VIGDIS, "operator")
+    bus.answer(ListRosters, Rosters(items=[], flaws=[], swaps=[], people=[], phones=[]))
+    bus.answer(GetOnCall, OnCallNow(now=[], next=[], blocked=[blocked]))
+    page = (await staff_client.get("/vaktplan", headers=by_cookie("vigdis"))).text
+    assert re.search(r"Birk 99.+22 har sperret SMS fra portalen. Send START", page)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from fastapi import FastAPI
 from httpx import AsyncClient
 
 from services.chassis.messages import Nothing
@@ -72,3 +73,12 @@ async def test_opening_a_link_changes_nothing_and_posting_does(
     assert count(bus, kind) == 0
     assert (await client.post(path, data={"List-Unsubscribe": "One-Click"})).status_code == 200
     assert count(bus, kind) == 1
+
+
+@pytest.mark.parametrize("sender", ["+4759440000", ""])
+async def test_code_page_says_how_to_undo_stop_if_twilio_sends_the_code(
+    client: AsyncClient, app: FastAPI, monkeypatch: pytest.MonkeyPatch, sender: str
+) -> None:
+    monkeypatch.setitem(vars(app.state.gateway.settings), "twilio_from", sender)
+    page = (await client.get("/adressevarsel/bekreft/s1")).text
+    assert ("Send START til 59" in page) == bool(sender)

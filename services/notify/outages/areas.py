@@ -17,7 +17,7 @@ type Area = shapely.geometry.base.BaseGeometry
 CORNERS = 12
 _TOLERANCE = 2e-6
 """Twice the rounding of a corner: at most 22 cm."""
-_BETWEEN_NAMES = re.compile(r"\s*,\s*| og ")
+_BETWEEN_NAMES = re.compile(",| og ")
 _AFTER_STREET = re.compile(r",|\d(?!\d?\. ?[a-zæøå])")
 """A comma, or a number that is not an ordinal as in "17. mai-gata" or "Haakon 7. gate"."""
 
@@ -80,7 +80,7 @@ def encloses(outer: Area, inner: Area) -> bool:
 
 def names_in(name: str) -> list[str]:
     """Return the streets or places that an area's name lists."""
-    return [each for each in _BETWEEN_NAMES.split(name) if each]
+    return [each.strip() for each in _BETWEEN_NAMES.split(name) if each.strip()]
 
 
 def name_without(name: str, others: Iterable[str]) -> str:

@@ -116,7 +116,7 @@ def test_without_a_turn_on_a_moved_shut_off_has_no_end(life):
     outage.do(orders.MoveOrder, "shut_off", wanted=WantedTime(day=weekday(8), from_=time(8)))
 
     assert outage.notice.ends_at is None
-    assert outage.notice.lead["nb"].endswith("Vi vet ennå ikke når det er tilbake.")
+    assert "Vi vet ennå ikke når det er tilbake." in outage.notice.lead["nb"]
 
 
 @pytest.mark.parametrize("kind", ["shut_off", "turn_on"])

@@ -104,7 +104,7 @@ class DraftIncidentNotice(Command[PublicNoticeView]):
     already_done = "The incident already has a draft, which the reply returns."
 
     reference: str
-    positions: dict[str, Corner] = {}
+    positions: dict[Annotated[str, Field(max_length=20), OneLine], Corner] = {}
     """Where the reports in the incident's `unlocated` are, by reference."""
 
 

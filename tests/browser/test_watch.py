@@ -142,11 +142,16 @@ def test_steps_recorded_offline_arrive_in_order(
     waiting = page.locator("#offline li")
     expect(waiting).to_have_text(["Mannskapet er på vei", "Legg til i loggen", "Vannet er stengt"])
     look(page, "natt-uten-dekning")
+    page.evaluate("const now = Date.now; Date.now = () => now() + 600_000; undefined")
+    posted = []
+    page.on("request", lambda sent: posted.append(sent.post_data or ""))
     page.context.set_offline(False)
     newest = ["Vannet stengt", "Stenger i kum 12", "Mannskap sendt"]
     expect(page.locator("#hendelse-logg li")).to_contain_text(newest)
     expect(page.locator("#offline")).to_be_hidden()
     expect(page.get_by_label("Skriv i loggen")).to_have_value("")
+    waits = re.findall(r"waited=(\d+)", " ".join(posted))
+    assert [int(each) >= 600 for each in waits] == [True] * 3
 
 
 def test_voicemail_of_an_unanswered_call_is_played_on_the_page(

@@ -263,6 +263,15 @@ def test_a_step_that_waited_offline_keeps_its_time(life, monkeypatch, steps, is_
     assert it.shut_off not in [each.order_id for each in left_off] or is_off
 
 
+def test_steps_that_waited_retain_their_order_if_the_first_request_was_slow(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
+    night.report(it)
+    night.portal.set_clock(clock.now() + timedelta(hours=1))
+    for step, seconds in (("arrive", 600), ("shut_off", 605)):
+        incident = night.call(RecordStep(reference=it.incident, step=step, waited=seconds))
+    assert incident.state == "water_off"
+
+
 def test_a_second_shut_off_has_neither_the_first_ones_estimate_nor_its_note(life, monkeypatch):
     night, it = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
     night.report(it)

@@ -88,7 +88,7 @@ MOVES: dict[str, tuple[type[Command[IncidentRow]], tuple[str, ...]]] = {
     "sla-sammen": (JoinIncidents, ("into",)),
     "skill": (PartIncident, ()),
     "steg": (RecordStep, ("step", "waited")),
-    "logg": (WriteIncidentLog, ("text",)),
+    "logg": (WriteIncidentLog, ("text", "waited")),
     "fjern-bilde": (RemovePhoto, ("document_id",)),
     "apne": (ReopenIncident, ()),
 }

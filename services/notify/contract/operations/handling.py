@@ -17,6 +17,11 @@ from services.chassis.messages import (
 )
 from services.notify.contract.types.incidents import IncidentRow, IncidentStep
 
+Waited = Annotated[
+    int,
+    Field(ge=0, le=366 * 86400, description="Seconds that the request waited for a connection."),
+]
+
 
 class RecordStep(Command[IncidentRow], Versioned):
     """Record a step such as "crew sent" or "water off". The first step also acknowledges the
@@ -30,8 +35,7 @@ class RecordStep(Command[IncidentRow], Versioned):
 
     reference: str
     step: IncidentStep
-    waited: int = Field(default=0, ge=0, le=366 * 86400)
-    """Seconds since the step was taken, if the request waited for a connection."""
+    waited: Waited = 0
 
 
 class WriteIncidentLog(Command[IncidentRow]):
@@ -42,6 +46,7 @@ class WriteIncidentLog(Command[IncidentRow]):
 
     reference: str
     text: Annotated[str, Field(min_length=1, max_length=4000), Lines]
+    waited: Waited = 0
 
 
 class RemovePhoto(Command[IncidentRow]):

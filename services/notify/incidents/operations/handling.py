@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
@@ -20,6 +20,9 @@ from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.rules.transitions import STEPS, state_after
 from services.notify.incidents.store import incident_log, incidents
 
+SLOWEST_REQUEST = timedelta(seconds=30)
+"""How wrong the time of an action that waited can be, since `waited` omits the time in transit."""
+
 
 def record_step(request: RecordStep, work: Work) -> IncidentRow:
     """Record a handling step, acknowledging the incident if needed. Repeating a step does nothing.
@@ -29,7 +32,7 @@ def record_step(request: RecordStep, work: Work) -> IncidentRow:
     """
     incident = LockedIncident.load_with_outages(work, request.reference)
     row, step = incident.row, request.step
-    at = max(work.now - timedelta(seconds=request.waited), min(row.reported_at, work.now))
+    at = _time_of(incident, request.waited)
     log = incident_log.entries(work.session, [row.reference]) if request.waited else ()
     is_overtaken = any(each.at > at and each.kind in (*STEPS, "leave_off") for each in log)
     is_early = step in ("send_crew", "arrive") and row.state == "water_off"
@@ -44,13 +47,23 @@ def record_step(request: RecordStep, work: Work) -> IncidentRow:
     return incident.view()
 
 
+def _time_of(incident: LockedIncident, waited: int) -> datetime:
+    """Return when an action that waited was taken. Those close in time retain their order."""
+    work, row = incident.work, incident.row
+    at = max(work.now - timedelta(seconds=waited), row.reported_at)
+    for entry in incident_log.entries(work.session, [row.reference]) if waited else ():
+        if at <= entry.at < at + SLOWEST_REQUEST:
+            at = entry.at + timedelta(milliseconds=1)
+    return min(at, work.now)
+
+
 def write_incident_log(request: WriteIncidentLog, work: Work) -> IncidentRow:
     """Add a note to an incident's log, even if it is closed.
 
     Raises IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
-    incident.note("note", request.text)
+    incident.note("note", request.text, at=_time_of(incident, request.waited))
     return incident.view()
 
 

@@ -108,6 +108,8 @@ class OrderEvent(CaseEvent):
 class OrderPlaced(OrderEvent):
     """A firm placed a work order or chose a new time window for it."""
 
+    unaudited: ClassVar[frozenset[str]] = OrderEvent.unaudited | {"has_duty_centre"}
+
     changed: bool = False
     """Whether an existing order was moved to a new time window."""
     zone_email: str = ""

@@ -110,8 +110,8 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
         if isinstance(outcome, AccountFault):
             break
     is_drained = bool(mailed) and not deliveries.note_mails_sent(mailed, clock.now())
-    if is_drained and mailed[0].message == "public_notice_alert":
-        wake("alert_subscribers", 1)  # it queues the next batch only when this one has left
+    if mailed and mailed[0].message == "public_notice_alert":
+        wake("alert_subscribers", 1)  # it queues the next batch when this one has nearly left
     if untried:
         with begin(ACTOR) as work:
             deliveries.release(work.session, untried)

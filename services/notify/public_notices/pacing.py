@@ -21,7 +21,7 @@ from services.notify.settings import mails_a_minute, text_pace
 
 AT_ONCE: dict[AlertChannel, int] = {"sms": 20, "email": 50}
 """Recipients per batch."""
-MAX_QUEUED = 10
+MAX_QUEUED = 20
 """Unsent alerts that may wait when the next batch is queued; more if they last under 10 seconds."""
 EQUAL_TURNS = 10
 """The batches that a notice gets before it must yield to an urgent one."""

@@ -1,4 +1,4 @@
-"""A form that needs a step-up is not reported as lost."""
+"""The forms for API keys, with the pages' scripts."""
 
 from __future__ import annotations
 
@@ -22,3 +22,20 @@ def test_a_form_that_waits_for_a_code_is_not_reported_as_lost(new_client: NewWin
 
     expect(window.page.get_by_role("heading", name="Bekreft at det er deg")).to_be_visible()
     expect(window.page.locator("main")).not_to_contain_text("nettet falt ut")
+
+
+def test_a_key_is_refused_created_and_revoked(new_client):
+    window = new_client()
+    window.log_in(*FIRM_ADMIN, at=PATH)
+    page = window.page
+    window.press("Lag nøkkel")
+    expect(page.get_by_role("alert").get_by_role("link")).to_have_count(2)
+    page.get_by_label("Navn").fill("Timeliste med")
+    page.get_by_label("Lese saker").check()
+    window.press("Lag nøkkel")
+    secret = page.get_by_label("Nøkkelen", exact=True).input_value()
+    assert secret.startswith("epk_")
+    window.open(PATH)
+    assert secret not in page.content()
+    page.get_by_role("button", name="Fjern Timeliste med").click()
+    expect(page.get_by_role("status").first).to_contain_text("Nøkkelen er fjernet")

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow
-from tests.journeys.as_built import permitted
+from tests.journeys.as_built import deliver_all, permitted
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support.as_built import survey
@@ -44,3 +44,21 @@ def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
     phone.open(f"/saker/{case_id}/dokumentasjon")
     expect(page.locator("#del-survey-status")).to_contain_text("Målt i åpen grøft.")
     expect(page.locator("#del-survey textarea")).to_have_value("")
+
+
+def test_staff_see_a_surveys_deviations_without_scrolling(testbed, new_client):
+    with (
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as caseworker,
+        Visitor(testbed, "operator") as approver,
+    ):
+        firm.log_in(*FIRM_ADMIN)
+        caseworker.log_in(*STAFF["caseworker"])
+        approver.log_in(*STAFF["approver"])
+        case_id = permitted(firm, caseworker, approver)
+        deliver_all(firm, case_id)
+        firm.act(case_id, "deliver_final_documentation")
+    desk = new_client("operator", viewport={"width": 1280, "height": 900})
+    desk.log_in(*STAFF["caseworker"])
+    desk.open_compared(case_id)
+    expect(desk.page.get_by_role("link", name="Se 2 avvik")).to_be_in_viewport()

@@ -289,10 +289,13 @@ class Office:
             approval.request_release(work, notice)
             approval.call_next_approver(work, notice)
             release._send_by_mail(work, notice, said, to_firms=True)
-            situation = SimpleNamespace(work=work, notice=notice, state=off, others_named=[])
+            own = SimpleNamespace(notice=notice, title=notice.title)
+            situation = SimpleNamespace(
+                work=work, notice=notice, state=off, own=own, others_named=[]
+            )
             resident = work.session.scalars(select(Subscription).filter_by(email=OUTSIDER)).first()
             resident.confirmed_at, resident.last_sent = work.now, {}
-            alerts._queue(situation, [resident])
+            alerts._queue(situation, [resident.recipient_key])
             article = News(utility=self.utility, slug="nytt", title=said, lead=said)
             article.professions = ["rorlegger"]
             news_mail.begin(work, article)

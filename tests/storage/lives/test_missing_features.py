@@ -66,7 +66,15 @@ def test_the_manual_promises_nothing_that_is_missing(off):
 
 
 OWN_MESSAGES = {
-    "duty_centre": ("incident", "test_alarm", "urgent", "emergency", "on_call", "duty"),
+    "duty_centre": (
+        "incident",
+        "test_alarm",
+        "urgent",
+        "emergency",
+        "on_call",
+        "duty",
+        "sms_blocked",
+    ),
     "seminars": ("seminar",),
     "address_alerts": ("public_notice", "address_alert"),
     "sms": (),

@@ -38,7 +38,7 @@ sent_message:
   shift_taken: Shift reassigned to someone else
   shift_unmanned: Shift needs cover
   fallback_phone_removed: Fallback phone removed
-  sms_blocked: Alert about blocked SMS
+  sms_blocked: Blocked on-call phone
   mail_set_aside: Alert that email needs to be read
   mail_paused: Alert that email is paused
   notice_still_waits: Reminder of a public notice awaiting release

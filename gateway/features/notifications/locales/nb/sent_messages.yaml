@@ -38,7 +38,7 @@ sent_message:
   shift_taken: Vakt gitt til en annen
   shift_unmanned: Vakt som må få en annen
   fallback_phone_removed: Reservetelefon tatt ut
-  sms_blocked: Varsel om sperret SMS
+  sms_blocked: Sperret vakttelefon
   mail_set_aside: Varsel om e-post som må leses
   mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigis

@@ -38,7 +38,7 @@ sent_message:
   shift_taken: Vakt gitt til ein annan
   shift_unmanned: Vakt som må få ein annan
   fallback_phone_removed: Reservetelefon teken ut
-  sms_blocked: Varsel om sperra SMS
+  sms_blocked: Sperra vakttelefon
   mail_set_aside: Varsel om e-post som må lesast
   mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigivast

@@ -11,17 +11,27 @@ from __future__ import annotations
 import json
 import os
 import sys
+from collections.abc import Iterable
+from contextlib import ExitStack, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
 from psycopg2 import Error as DatabaseError
 
-from deploy.backup import databases, reports, stored_files
+from deploy.backup import databases, replaced, reports, stored_files
 from deploy.backup.folder import Backup, Backups, NoBackup
 from deploy.backup.snapshot import consistent_snapshot
 from deploy.postgres.roles import DATABASES
 from deploy.postgres.server import ProgramFailed, Server
+from services.chassis import clock
 from services.chassis.objects import LAST_BACKUP, hash_in, store_from
+
+_COMPARED = "What was withdrawn, shielded or erased since the backup is applied again at the start."
+_NOT_COMPARED = (
+    "Not all that has changed since the backup is known. Every session ends. Keys, webhooks and "
+    "the public journal are paused until an administrator has reviewed them."
+)
+_REVIEW = "Staff find the report and their tasks at /gjenoppretting in the operator portal."
 
 
 class StillRunning(Exception):
@@ -61,18 +71,19 @@ def save(backups: Backups, now: datetime) -> str:
     return "\n".join([saved, *(f"missing or damaged in the portal: {x}" for x in backup.missing)])
 
 
-def restore(backups: Backups, name: str) -> tuple[str, bool]:
+def restore(backups: Backups, name: str, *, trust_current: bool) -> tuple[str, bool]:
     """Restore and verify a backup. Return a summary and whether everything matched.
 
     The current databases are replaced only after all four have been restored and verified. Raises
     StillRunning.
     """
     server, store = Server.at(os.environ["SUPERUSER_URL"]), store_from(os.environ["OBJECT_STORE"])
-    backup = backups.find(name)
+    backup, stopped_at = backups.find(name), clock.now()
     contents, failure = _verified(server, backup)
     if failure:
         return failure, False
     lost = stored_files.restore(backups.objects, store, backup.files)
+    is_complete = _save_newer_rows(server, backup, stopped_at, DATABASES if trust_current else ())
     for database in DATABASES:
         databases.swap_in(server, database)
     databases.republish_rosters(server, "notify")
@@ -83,11 +94,28 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     count = reports.restore(backup.reports, spool) if spool else 0
     found = f"{_summary(contents)}, {len(backup.files) - len(lost)} files, {count} reports"
     lines = [f"Restored {backup.folder}: {found}; {len(lost)} differences."]
+    lines += [_COMPARED if is_complete else _NOT_COMPARED, _REVIEW]
     if not spool and any(backup.reports.iterdir()):
         lines.append(f"There is no writable SPOOL_DIR. Copy {backup.reports} to a gateway's spool.")
     return "\n".join(
         [*lines, *(f"missing or damaged in the backup: {key}" for key in lost)]
     ), not lost
+
+
+def _save_newer_rows(server: Server, backup: Backup, now: datetime, trusted: Iterable[str]) -> bool:
+    with ExitStack() as stack:
+        restored = {
+            name: stack.enter_context(server.connected(databases.temporary_name(name)))
+            for name in DATABASES
+        }
+        current = {}
+        for name in trusted:
+            with suppress(DatabaseError):  # the database is gone
+                current[name] = stack.enter_context(server.connected(name, autocommit=True))
+        is_complete = replaced.save(restored, current, backup.taken_at, now)
+        for connection in restored.values():
+            connection.commit()
+    return is_complete
 
 
 def restore_databases(backups: Backups, name: str) -> tuple[str, bool]:
@@ -169,15 +197,17 @@ def main(arguments: list[str]) -> int:
         match arguments:
             case ["save"]:
                 message, succeeded = save(backups, datetime.now(UTC)), True
+            case ["restore", "--ignore-current", *name] if len(name) < 2:
+                message, succeeded = restore(backups, "".join(name), trust_current=False)
             case ["restore", *name] if len(name) < 2:
-                message, succeeded = restore(backups, "".join(name))
+                message, succeeded = restore(backups, "".join(name), trust_current=True)
             case ["restore-databases", only]:
                 message, succeeded = restore_databases(backups, only)
             case ["check", *name] if len(name) < 2:
                 message, succeeded = check(backups, "".join(name))
             case _:
-                usage = "usage: python -m deploy.backup save | check [NAME] | restore [NAME]"
-                message, succeeded = usage, False
+                usage = "save | check [NAME] | restore [--ignore-current] [NAME]"
+                message, succeeded = f"usage: python -m deploy.backup {usage}", False
     except (DatabaseError, NoBackup, OSError, ProgramFailed, StillRunning) as error:
         message, succeeded = str(error).strip(), False
     (sys.stdout if succeeded else sys.stderr).write(f"{message}\n")

@@ -79,7 +79,7 @@ def connected_clients(server: Server) -> list[str]:
 
 def restore_to_temporary(server: Server, database: str, file: Path) -> Contents:
     """Restore a dump under a temporary name, and return its row counts and checksums."""
-    temporary = _temporary_name(database)
+    temporary = temporary_name(database)
     drop_temporary(server, database)
     server.execute("postgres", create_database_statement(database, called=temporary))
     try:
@@ -94,16 +94,16 @@ def restore_to_temporary(server: Server, database: str, file: Path) -> Contents:
 
 def drop_temporary(server: Server, database: str) -> None:
     """Drop what `restore_to_temporary` created, if it exists."""
-    server.execute("postgres", f"DROP DATABASE IF EXISTS {_temporary_name(database)}")
+    server.execute("postgres", f"DROP DATABASE IF EXISTS {temporary_name(database)}")
 
 
 def swap_in(server: Server, database: str) -> None:
     """Drop the current database and rename the restored one to replace it."""
-    server.execute(_temporary_name(database), _PUBLISH_AGAIN)
+    server.execute(temporary_name(database), _PUBLISH_AGAIN)
     server.execute(
         "postgres",
         f"DROP DATABASE IF EXISTS {database}",
-        f"ALTER DATABASE {_temporary_name(database)} RENAME TO {database}",
+        f"ALTER DATABASE {temporary_name(database)} RENAME TO {database}",
     )
     server.execute(database, *grant_statements(database))
 
@@ -126,5 +126,6 @@ def differences(saved: Mapping[str, Contents], restored: Mapping[str, Contents])
     ]
 
 
-def _temporary_name(database: str) -> str:
+def temporary_name(database: str) -> str:
+    """Return the name of a restored database until it is swapped in."""
     return f"{database}_restored"

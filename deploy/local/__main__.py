@@ -93,6 +93,7 @@ def arguments() -> argparse.ArgumentParser:
     commands.add_parser("backup", help="back up the running portal to the folder BACKUPS")
     restore = commands.add_parser("restore", help="restore a backup; the portal must be stopped")
     restore.add_argument("name", nargs="?", default="", help="the backup's name (default: newest)")
+    restore.add_argument("--ignore-current", action="store_true", help="trust nothing newer")
     if IN_CHECKOUT:
         for name, purpose in (TEST_COMMANDS | TOOL_COMMANDS).items():
             commands.add_parser(name, help=purpose)
@@ -168,7 +169,9 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
         "node": lambda: cluster.act(data, chosen.action, chosen.name),
         "follow": lambda: tools.follow(data, chosen.number),
         "backup": lambda: tools.save(data),
-        "restore": lambda: tools.restore(replace(options, only=("postgres",)), chosen.name),
+        "restore": lambda: tools.restore(
+            replace(options, only=("postgres",)), chosen.name, ignore_current=chosen.ignore_current
+        ),
         "set-up": lambda: suite.set_up(data, rest),
         "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,

@@ -44,21 +44,21 @@ def save(data: DataFolder) -> int:
     return _run(BACKUP, data, "save", BACKUPS=backups)
 
 
-def restore(options: Options, name: str) -> int:
+def restore(options: Options, name: str, *, ignore_current: bool = False) -> int:
     """Restore a backup with only PostgreSQL running. The next start loads no demo data."""
     backups = _backups()
     options.data.create()
     with instance_lock(options.data), unwrap_exception_groups():
-        status = asyncio.run(_restore(options, name, backups))
+        arguments = ["restore", *["--ignore-current"] * ignore_current, *name.split()]
+        status = asyncio.run(_restore(options, arguments, backups))
     if status == 0:
         options.data.seeded.touch()
     return status
 
 
-async def _restore(options: Options, name: str, backups: str) -> int:
+async def _restore(options: Options, arguments: list[str], backups: str) -> int:
     console = Console()
     supervisor = Supervisor(options.data.logs, console)
-    arguments = ("restore", name) if name else ("restore",)
     try:
         servers = Startup(open_instance(options), supervisor, console, options.only)
         await servers.everything(seed=False)

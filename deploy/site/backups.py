@@ -165,7 +165,13 @@ def adopt(site: SiteFolder, saved: Path) -> None:
 
 
 def restore(
-    site: SiteFolder, name: str, source: str | None, *, is_sure: bool, new_keys: bool
+    site: SiteFolder,
+    name: str,
+    source: str | None,
+    *,
+    is_sure: bool,
+    new_keys: bool,
+    ignore_current: bool = False,
 ) -> None:
     """Replace the site's data by a backup, the newest by default, and start the site."""
     available = _names_at(source := _folder(source)) if source else site.backup_names
@@ -194,7 +200,7 @@ def restore(
     compose(site, "up", "--detach", "--wait", "postgres", *({"s3"} - set(left_out(site.settings))))
     replaced = list(site.backups.rglob(f"*{_REPLACED}"))
     try:
-        compose(site, *RUN, "backup", "restore", chosen[-1])
+        compose(site, *RUN, "backup", "restore", *["--ignore-current"] * ignore_current, chosen[-1])
     except subprocess.CalledProcessError:
         for path in replaced:
             path.replace(path.with_suffix(""))

@@ -59,6 +59,7 @@ def arguments() -> argparse.ArgumentParser:
     add("--from", dest="source", help="a copy of the backups: a folder, or USER@HOST:FOLDER")
     add("--site-copy", type=Path, help="on a new host, your copy of the site folder")
     add("--new-keys", action="store_true", help="restore without the lost site's folder")
+    add("--ignore-current", action="store_true", help="trust nothing newer, as after a break-in")
     add("--yes", action="store_true", help="do not ask before replacing the data")
     for add in (init.add_argument, restore.add_argument):
         add("--backups", type=Path, help=f"backup folder (default: {DEFAULT_BACKUPS})")
@@ -163,7 +164,12 @@ def run(site: SiteFolder, chosen: argparse.Namespace, rest: list[str]) -> int:
             _remember_places(site, chosen)
             with site.locked():
                 backups.restore(
-                    site, chosen.name, chosen.source, is_sure=chosen.yes, new_keys=chosen.new_keys
+                    site,
+                    chosen.name,
+                    chosen.source,
+                    is_sure=chosen.yes,
+                    new_keys=chosen.new_keys,
+                    ignore_current=chosen.ignore_current,
                 )
         case "export":
             export(site, chosen.target, chosen.utility)

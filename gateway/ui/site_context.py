@@ -21,6 +21,7 @@ from services.cases.contract.operations.freezes import GetNotices
 from services.cases.contract.types.freezes import FreezeView, FreezeWindows
 from services.chassis import clock
 from services.chassis.messages import Envelope, utility_shown
+from services.chassis.messages.restores import LostPeriod
 from services.identity.contract.events.utilities import UtilityConfigured
 from services.identity.contract.operations.utilities import ListUtilities
 from services.identity.contract.types.utilities import Utilities, UtilityView
@@ -46,6 +47,7 @@ class SiteContext:
     contacts: list[ContactPoint]
     utilities: list[UtilityView]
     opening_unset: bool = False
+    lost_period: LostPeriod | None = None
 
     @property
     def is_opening(self) -> bool:
@@ -176,6 +178,7 @@ class SiteContextCache:
             contacts.items,
             utilities.items,
             notices.opening_unset,
+            utilities.lost_period,
         )
 
     async def _request_utilities(self) -> Utilities:

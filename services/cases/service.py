@@ -19,6 +19,7 @@ from services.cases.contract.operations.privacy import (
     ListActivity,
     ListTrail,
 )
+from services.cases.contract.operations.restores import ListFindings
 from services.cases.decisions import sweeps as decisions_sweeps
 from services.cases.deficiencies import sweeps as deficiencies_sweeps
 from services.cases.disposal import reactions as disposal
@@ -41,6 +42,7 @@ from services.cases.owners.plugin import Owners
 from services.cases.repair_orders import sweeps as repair_orders_sweeps
 from services.cases.repair_orders.plugin import RepairOrders
 from services.cases.reports import sweeps as reports_sweeps
+from services.cases.restores.startup import apply_restores
 from services.cases.search import sweeps as search_sweeps
 from services.cases.shielding import reactions as shielding
 from services.cases.shielding.plugin import Shielding
@@ -57,7 +59,7 @@ from services.cases.updates.reactions import (
     posting,
 )
 from services.chassis import housekeeping
-from services.chassis.db import misuse
+from services.chassis.db import misuse, restores
 from services.chassis.transport import expose_features
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
@@ -109,11 +111,13 @@ class CasesService:
     name = "cases"
     unit_of_work = UnitOfWork()
 
+    apply_restores = at_start(apply_restores)
     publish_catalogue = at_start(startup.publish_catalogue)
     publish_deciding_alone = at_start(startup.publish_deciding_alone)
 
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
+    list_findings = expose(restores.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
     export_mine = expose(RECORDS.export_mine, ExportMine)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+import re
 import secrets
 from datetime import UTC, datetime, timedelta
 from threading import Lock
@@ -50,3 +52,14 @@ def secret(bytes: int = 32) -> str:
     if bytes < 16:
         raise ValueError("a secret must have at least 16 bytes")
     return secrets.token_urlsafe(bytes)
+
+
+def derived_id(*parts: object) -> str:
+    """Return an id that follows from the parts, so that work that is done again gets the same."""
+    return hashlib.sha256("\0".join(map(str, parts)).encode()).hexdigest()[:32]
+
+
+def created_at(id: str) -> datetime | None:
+    """Return when `new_id` made an id, or None for any other text."""
+    is_new_id = re.fullmatch("0[0-9a-f]{11}7[0-9a-f]{19}", id)
+    return _EPOCH + timedelta(milliseconds=int(id[:12], 16)) if is_new_id else None

@@ -50,6 +50,7 @@ from services.cases.contract.events.journal import OpinionRecorded
 from services.cases.contract.events.life import (
     CaseAssigned,
     CaseCreated,
+    CaseRestored,
     PersonNotified,
     RegistrationCorrected,
 )
@@ -77,9 +78,10 @@ from services.cases.contract.events.waiting import (
     WorkStarted,
 )
 from services.chassis import housekeeping
-from services.chassis.db import misuse
+from services.chassis.db import misuse, restores
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, sweep
 from services.chassis.transport.batches import expose_batch
+from services.chassis.transport.entrypoints import at_start
 from services.documents.access_requests import journal as access_journal
 from services.documents.access_requests import reminders as access_reminders
 from services.documents.as_built import reactions as as_built_reactions
@@ -92,10 +94,13 @@ from services.documents.contract.operations import (
     ReplayParked,
 )
 from services.documents.contract.operations.audit_log import FollowAuditLog
+from services.documents.contract.operations.restores import ListFindings
 from services.documents.files import sweeps as files_sweeps
 from services.documents.journal import opening, protection
 from services.documents.journal import sweeps as journal_sweeps
 from services.documents.previews import sweeps as previews_sweeps
+from services.documents.restores.reactions import on_restore_reviewed
+from services.documents.restores.startup import apply_restores
 from services.documents.retention import reactions as retention_reactions
 from services.documents.retention import sweeps as retention_sweeps
 from services.documents.store.privacy import RECORDS
@@ -123,8 +128,11 @@ class DocumentsService:
     name = "documents"
     unit_of_work = UnitOfWork()
 
+    apply_restores = at_start(apply_restores)
+
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
+    list_findings = expose(restores.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
     export_mine = expose(RECORDS.export_mine, ExportMine)
@@ -140,6 +148,7 @@ class DocumentsService:
         CaseCreated,
         CaseLapsed,
         CaseReopened,
+        CaseRestored,
         CaseRouted,
         CompletionReported,
         DecisionProposed,
@@ -227,6 +236,7 @@ class DocumentsService:
     on_suspension_lifted = listen(identity.on_suspension_lifted)
     on_firm_merged = listen(identity.on_firm_merged)
     on_person_erased = listen(identity.on_person_erased)
+    on_restore_reviewed = listen(on_restore_reviewed)
     on_practice_erased = listen(identity.on_practice_erased)
     on_public_files_changed = listen(notify.on_public_files_changed)
     on_mail_shielded = listen(protection.on_mail_shielded)

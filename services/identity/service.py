@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis import housekeeping
-from services.chassis.db import misuse
+from services.chassis.db import misuse, restores
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, pump, sweep
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start
@@ -15,10 +15,12 @@ from services.identity.contract.operations.housekeeping import (
     ListParked,
     ReplayParked,
 )
+from services.identity.contract.operations.restores import ListFindings
 from services.identity.firms import sweeps as firms_sweeps
 from services.identity.login import sweeps as login_sweeps
 from services.identity.people.caller import ensure_stepped_up
 from services.identity.practice import sweeps as practice_sweeps
+from services.identity.restores.startup import apply_restores
 
 
 @expose_features(
@@ -28,6 +30,7 @@ from services.identity.practice import sweeps as practice_sweeps
     "import_layouts",
     "login",
     "practice",
+    "restores",
     "secret_links",
     "utilities",
     "waiting_work",
@@ -39,8 +42,11 @@ class IdentityService:
     name = "identity"
     unit_of_work = UnitOfWork()
 
+    apply_restores = at_start(apply_restores)
+
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
+    list_findings = expose(restores.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis import housekeeping
+from services.chassis.db import restores
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, pump, sweep
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start
@@ -15,6 +16,7 @@ from services.notify.contract.operations.housekeeping import (
     ListTrail,
     ReplayParked,
 )
+from services.notify.contract.operations.restores import ListFindings
 from services.notify.delivery import account_alarms, lanes, paging
 from services.notify.delivery import sweeps as delivery_sweeps
 from services.notify.delivery.inbound import mailbox
@@ -43,6 +45,8 @@ from services.notify.problem_reports import sweeps as problem_reports_sweeps
 from services.notify.public_notices import approval
 from services.notify.public_notices import sweeps as public_notices_sweeps
 from services.notify.publishing import shut_offs
+from services.notify.restores.reactions import on_restore_reviewed
+from services.notify.restores.startup import apply_restores
 from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.webhooks import reactions as webhooks_reactions
 from services.notify.webhooks import sweeps as webhooks_sweeps
@@ -73,8 +77,11 @@ class NotifyService:
     name = "notify"
     unit_of_work = UnitOfWork()
 
+    apply_restores = at_start(apply_restores)
+
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
+    list_findings = expose(restores.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
     export_mine = expose(RECORDS.export_mine, ExportMine)
@@ -90,6 +97,7 @@ class NotifyService:
     on_person_changed = listen(people.on_person_changed)
     on_person_erased = listen(people.on_person_erased)
     on_utility_configured = listen(identity.on_utility_configured)
+    on_restore_reviewed = listen(on_restore_reviewed)
     on_practice_erased = listen(identity.on_practice_erased)
     on_api_key_created = listen(identity.on_api_key_created)
     on_api_key_expiring = listen(identity.on_api_key_expiring)

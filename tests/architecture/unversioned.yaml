@@ -12,7 +12,7 @@ It names its version in `edition`:
 It names the very thing that it decides, which cannot change:
   [ApproveFirmName, RefuseFirmName, ApproveFirmProfessions, RefuseFirmProfessions, VerifyQualification, RefuseQualification, ConfirmStaffPhoneRelease,
    ApproveRetentionRule, AnswerSwap, WaiveInvoiceLine, CorrectInvoiceLine, WithdrawMeterFact, SettleFollowUp, ConfirmHandover, RecordPosting,
-   SettleManualQuestion]
+   SettleManualQuestion, ReviewRestore]
 It removes or ends the one thing that it names, whatever its content:
   [RevokeApiKey, RevokeUtilityKey, DropCalendarAddress, WithdrawInvitation, DropQualification, EndScreen, RemoveStaff, RemoveUser, ReleasePhone,
    EndRememberedSessions, EndAbsence, RevokeExemption, RemovePrice, RemoveMapLayer, DeleteUnit, EndRetentionRule,

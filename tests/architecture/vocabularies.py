@@ -97,6 +97,7 @@ from services.chassis.messages.as_built import PermitAspect
 from services.chassis.messages.diagnosis import CheckState
 from services.chassis.messages.holdings import HoldingKind
 from services.chassis.messages.modules import MODULES
+from services.chassis.messages.restores import FindingKind, Reviewer
 from services.chassis.messages.wording import TextRole
 from services.documents.catalogue import kinds
 from services.documents.contract.access_requests import Disclosure, Obstacle
@@ -198,6 +199,8 @@ NOTED = frozenset(
         "settle_unlinked_appeal",
         "take_back_file",
         "lose_contact",
+        "lose_decision",
+        "lose_steps",
         "pass_on",
         "take_contact",
         "transfer",
@@ -232,6 +235,13 @@ def of_field(model: type[BaseModel], field: str) -> frozenset[str]:
 RECORDED = frozenset(key_of(tag) for tag in audit_log_tags())
 """The translation keys of audit log tags. A notification about one uses the same name."""
 CLOSED: dict[str, frozenset[str]] = {
+    "restores.about.": frozenset({"known", "unknown"}),
+    "restores.reviewer.": frozenset(get_args(Reviewer)),
+    "restores.task.": frozenset(
+        f"{x}.{y}" for x in ("known", "unknown") for y in get_args(Reviewer)
+    ),
+    "restores.kind.": frozenset(get_args(FindingKind)),
+    "restores.advice.": frozenset(get_args(FindingKind)),
     "meters.column.": frozenset(METER_COLUMNS.headers),
     "meters.billing.": frozenset(WORKBOOK_COLUMNS),
     "meters.fact.": frozenset(x for x in get_args(MeterFactKind) if "disputed" not in x),

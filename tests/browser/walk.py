@@ -305,6 +305,7 @@ ADMINISTRATOR = (
     "/arkiv/oppsett",
     "/journal/offentlig",
     "/kassasjon",
+    "/gjenoppretting",
     "/api-nokler",
     "/webhooks",
     "/oppsett/ubrukte-kontoer",

@@ -61,7 +61,9 @@ def test_new_instance_resumes_from_a_backup(
             copy(first.data.root / kept_elsewhere, second.data.root / kept_elsewhere)
     assert not first.data.root.exists()
 
-    assert "0 differences" in make("restore", second.data, tmp_path)
+    printed = make("restore", second.data, tmp_path)
+    assert "0 differences" in printed
+    assert "paused until an administrator has reviewed them" in printed
     with second, logged_in(second.here) as firm, logged_in(second.here, "duty") as officer:
         assert all_read(firm, settled) == before
         until(
@@ -73,7 +75,34 @@ def test_new_instance_resumes_from_a_backup(
         )
         until(lambda: database(second.here, "documents", COMPARED), what="files compared")
         assert database(second.here, "documents", FAULTS) == []
-        received(firm)
+        assert firm.get(f"/cases/{received(firm)}")["number"] > skipped_from(before[0]["number"])
+
+
+def skipped_from(number: str) -> str:
+    return f"{number[:-6]}{int(number[-6:]) + 1000:06d}"
+
+
+@pytest.mark.parametrize("flags", [(), ("--ignore-current",)], ids=["compared", "ignored"])
+def test_a_restore_on_the_same_host_keeps_a_revoked_key_out(tmp_path: Path, flags) -> None:
+    with Testbed() as portal:
+        with logged_in(portal.here) as firm:
+            firm.step_up()
+            key = firm.post("/firm/api-keys", {"name": "Ordre", "scopes": ["cases:read"]})
+            make("backup", portal.data, tmp_path)
+            lost = firm.get(f"/cases/{received(firm)}")
+            firm.request("DELETE", f"/firm/api-keys/{key['key_id']}").raise_for_status()
+        portal.stop()
+
+        make("restore", portal.data, tmp_path, *flags)
+        portal.start()
+
+        with logged_in(portal.here) as firm, Visitor(portal.here, compares=False) as program:
+            headers = {"Authorization": f"Bearer {key['secret']}"}
+            status = program.request("GET", "/cases", headers=headers).status_code
+            assert status == (503 if flags else 401)
+            assert firm.refused("GET", f"/cases/{lost['case_id']}")[:2] == (404, "CaseLost")
+            assert firm.get(f"/cases/{received(firm)}")["number"] > lost["number"]
+            assert firm.post("/emergencies", emergency("Lagerveien"))["reference"]
 
 
 @contextmanager

@@ -38,6 +38,7 @@ class WorkList:
 
 WORK_LISTS = (
     WorkList("incidents", "today.incidents", "/hendelser", "first", "/hendelser/"),
+    WorkList("restores", "restores.waiting", "/gjenoppretting", "first"),
     WorkList("left_off", "today.left_off", "/hendelser", "first"),
     WorkList("water_off", "today.water_off", "/bestillinger", "first"),
     WorkList("jobs", "day.title", "/dagens-jobber", "first", "/bestillinger/"),

@@ -34,6 +34,8 @@ codes:
   InternalFault: Retry once with the same `Idempotency-Key`. If it fails again, give the utility the `request_id`.
   NoSuchCaseType: Use a `code` from `GET /catalogue`.
   CaseNotFound: Use the `case_id`, not the case number. `GET /cases?q=` finds a case by its number.
+  CaseLost: Discard what you have stored of the case, and submit it again. It gets a new id and number.
+  PausedAfterRestore: Retry later with the same key. Then read the feed from the start, since cases may have been set back.
   CaseUnknown: A new draft takes a moment to reach the documents service. Retry for a few seconds, then check the `case_id`.
   StaleVersion: Read the case again, reapply your answers, and send its current `version`.
   InvalidForm: Correct the answers in `errors`. `GET /catalogue/{code}` has the form's JSON Schema.

@@ -11,6 +11,10 @@ class CaseNotFound(Refusal):
     kind = "not_found"
 
 
+class CaseLost(CaseNotFound):
+    """The case was created after a backup that has been restored; facts: `backup_at`, `at`."""
+
+
 class NoSuchCaseType(Refusal):
     """The catalogue has no such type."""
 

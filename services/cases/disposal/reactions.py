@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from services.cases.case import changes, step_records
+from services.cases.case import step_records
 from services.cases.case.locked import LockedCase
 from services.cases.case.sweeping import lock_as_system
-from services.cases.contract.events.journal import CaseDisposed, JournalRestated
+from services.cases.contract.events.journal import JournalRestated
 from services.cases.contract.types.records import CaseRecord
 from services.cases.disposal import store
+from services.cases.disposal.deleting import delete_case
 from services.cases.domain.statuses import ENDED
 from services.cases.journal import contents
 from services.cases.store import cases
@@ -33,9 +34,7 @@ def on_disposal_ordered(event: DisposalOrdered, work: Work) -> None:
     if lacking := _not_archived(case, event.sources):
         case.emit(JournalRestated, records=lacking)
         return
-    work.emit(CaseDisposed(case_id=row.id, number=row.number or "", rule_id=event.rule_id))
-    changes.record_disposal(work, row)
-    store.delete_case(work.session, row, work.now)
+    delete_case(work, row, rule_id=event.rule_id)
 
 
 def _not_archived(case: LockedCase, sources: list[str] | None) -> list[CaseRecord]:

@@ -102,6 +102,7 @@ _EVENTS: dict[ChangeType, tuple[type[CaseEvent], ...]] = {
         firms_on_case.NewApplicationNeeded,
         firms_on_case.OwnReferenceChanged,
         life.CaseFollowed,
+        life.CaseRestored,
         life.PostingRecorded,
         life.RegistrationCorrected,
         meters.MeterWorkReported,

@@ -77,6 +77,8 @@ class Withheld(BaseModel):
     """The shielded submissions that protect the client, each with whether it does from firms."""
     title: bool = False
     """Whether the case's title has one of the `names`."""
+    is_provisional: bool = False
+    """Whether a restore has carried it over, so that its effects on drafts are yet to come."""
     reader_id: str = Field(default="", exclude=True)
     """The firm that reads, which retains the names in its own messages and decisions."""
 

@@ -10,6 +10,7 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.model import Feed, FeedItem, PendingChange
+from services.chassis.db import restores
 
 RETENTION = timedelta(days=35)
 BATCH_SIZE = 200
@@ -32,8 +33,12 @@ def lock_feeds(session: Session, keys: Collection[FeedKey]) -> dict[FeedKey, Fee
     """Lock and return the given feeds, creating those that do not exist."""
     if not keys:
         return {}
-    empty = {"last": 0, "last_id": "", "purged": 0, "purged_id": ""}
-    rows = [{"utility": utility, "reader": reader, **empty} for utility, reader in sorted(keys)]
+    starts = {utility: restores.floor(session, series(utility)) for utility in dict(keys)}
+    rows = [
+        {"utility": utility, "reader": reader, "last_id": "", "purged_id": ""}
+        | dict.fromkeys(("last", "purged"), starts[utility])
+        for utility, reader in sorted(keys)
+    ]
     session.execute(insert(Feed).values(rows).on_conflict_do_nothing())
     found = session.scalars(
         select(Feed)
@@ -42,6 +47,10 @@ def lock_feeds(session: Session, keys: Collection[FeedKey]) -> dict[FeedKey, Fee
         .with_for_update()
     )
     return {(feed.utility, feed.reader): feed for feed in found}
+
+
+def series(utility: str) -> str:
+    return f"feed:{utility}"
 
 
 def list_from(session: Session, key: FeedKey, sequence: int, limit: int) -> Sequence[FeedItem]:

@@ -23,7 +23,7 @@ from services.cases.model.read_models import current_firm
 from services.cases.store import case_types, cases
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
-from services.chassis.ids import new_id
+from services.chassis.ids import derived_id
 from services.chassis.norway import end_of_day
 
 _PRICES = """
@@ -45,6 +45,7 @@ _CLERICAL = (
     "unpost_letter",
 )
 """What staff do for a person that the portal does for a firm. It does not count as handling."""
+_IDENTIFYING = ("case_id", "case_number", "cause", "firm_orgnr", "amount_ore", "vat_percent")
 _LINES = """
 SELECT case_id, firm_orgnr, amount_ore, vat_percent FROM fee_line WHERE case_id = ANY(%(ids)s)
 """
@@ -203,7 +204,7 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
             work,
             case,
             fee,
-            cause=f"order:{order.id}:{len(order.log)}",
+            cause=_order_cause(work.session, order, is_wasted=is_wasted),
             kind="wasted_trip" if is_wasted else "order",
             item=item,
             title=WASTED_TRIP_TITLE if is_wasted else order_kinds()[order.kind].label,
@@ -212,6 +213,17 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
             firm_orgnr=payer.orgnr,
             own_reference=case.own_reference if payer.firm_id == case.firm.firm_id else "",
         )
+
+
+def _order_cause(session: Session, order: WorkOrder, *, is_wasted: bool) -> str:
+    """Identify a charge, whichever other steps the order has had."""
+    if is_wasted:
+        return f"trip:{order.id}:{sum(each.action == 'wasted_trip' for each in order.log)}"
+    earlier = select(func.count()).where(
+        FeeLine.case_id == order.case_id, FeeLine.cause.startswith(f"done:{order.id}:")
+    )
+    with session.no_autoflush:
+        return f"done:{order.id}:{session.scalar(earlier)}"
 
 
 def credit(work: Work, line: FeeLine, reason: str, *, cause: str = "credit") -> bool:
@@ -297,7 +309,7 @@ def _charge(work: Work, case: Case, fee: Fee, **columns: Any) -> None:
     same = select(FeeLine.amount_ore).filter_by(
         case_id=case.id, item=columns["item"], order_number=columns["order_number"]
     )
-    corrected = same.where(FeeLine.cause.startswith("again:")).order_by(FeeLine.id.desc()).limit(1)
+    corrected = same.where(FeeLine.cause.startswith("again:")).order_by(FeeLine.at.desc()).limit(1)
     with work.session.no_autoflush:  # a correction holds if the same thing is charged again
         amount_ore = work.session.scalar(corrected) or fee.amount_ore
     amount = {"amount_ore": amount_ore, "vat_percent": fee.vat_percent}
@@ -305,6 +317,9 @@ def _charge(work: Work, case: Case, fee: Fee, **columns: Any) -> None:
 
 
 def _add(work: Work, columns: dict[str, Any]) -> bool:
-    new = insert(FeeLine).values({**columns, "id": new_id(), "at": work.now})
+    """Add a line. Its id follows from what is billed, so it is the same after a restore."""
+    line_id = derived_id(*(columns[name] for name in _IDENTIFYING))
+    rank = "0" if columns.get("credits") else "1"  # a credit precedes the charge that replaces it
+    new = insert(FeeLine).values({**columns, "id": rank + line_id[1:], "at": work.now})
     with work.session.no_autoflush:  # the case may be in the middle of a transition
         return work.session.scalar(new.on_conflict_do_nothing().returning(FeeLine.id)) is not None

@@ -136,7 +136,9 @@ def correct_invoice_line(request: CorrectInvoiceLine, work: Work) -> InvoiceLine
     line = store.find_charge(work.session, work.actor.utility, request.line_id)
     if line is None:
         raise InvoiceLineNotFound
-    case = work.session.get_one(Case, line.case_id, with_for_update={"of": Case})
+    case = work.session.get(Case, line.case_id, with_for_update={"of": Case})
+    if case is None:  # lost in a restore, which has credited the line
+        raise InvalidRequest(errors=[FieldError(field="amount_ore", code="line_corrected")])
     is_applicants = request.to_applicant or case.applicant.is_person
     changed = {"amount_ore": request.amount_ore}
     changed |= charges.applicant_as_payer(case) if is_applicants else {}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from sqlalchemy import select
@@ -15,7 +16,7 @@ from services.cases.meters.model import MeterFact, MeterJob, MeterSwap
 from services.cases.meters.rules import Fact, derive
 from services.cases.model import Case
 from services.chassis.db.work import Work
-from services.chassis.ids import new_id
+from services.chassis.ids import derived_id
 from services.chassis.norway.cadastre import MAX_ADDRESS
 from services.chassis.norway.same_place import Place
 
@@ -70,9 +71,8 @@ def _with_flat_of_old_meter(session: Session, utility: str, line: MeterSwapView)
 
 def _reverse(work: Work, row: Case) -> None:
     """Reverse the case's last line."""
-    lines = select(MeterSwap.line).filter_by(case_id=row.id).order_by(MeterSwap.position)
-    line = work.session.scalars(lines).all()[-1]
-    _append(work, row, line.model_copy(update={"swap_id": new_id(), "reverses": line.swap_id}))
+    line = list_lines(work.session, row.id)[-1]
+    _append(work, row, reversal_of(line))
     register.withdraw(work.session, row.utility, _meters(line), MeterFact.case_number == row.number)
 
 
@@ -124,10 +124,26 @@ def _is_identical(line: MeterSwapView, other: MeterSwapView) -> bool:
     return own == its and Place.of(line.property).may_be(Place.of(other.property))
 
 
+def list_lines(session: Session, case_id: str) -> Sequence[MeterSwapView]:
+    lines = select(MeterSwap.line).filter_by(case_id=case_id).order_by(MeterSwap.position)
+    return session.scalars(lines).all()
+
+
+def reversal_of(line: MeterSwapView) -> MeterSwapView:
+    return line.model_copy(update={"reverses": line.swap_id})
+
+
+def add_line(session: Session, utility: str, case_id: str, line: MeterSwapView) -> None:
+    """Add a line. Its id follows from its content, so it is the same after a restore."""
+    position = len(list_lines(session, case_id))
+    swap_id = derived_id(case_id, position, line.model_dump_json(exclude={"swap_id"}))
+    line = line.model_copy(update={"swap_id": swap_id})
+    session.add(MeterSwap(case_id=case_id, position=position, utility=utility, line=line))
+    session.flush()  # a flush of several lines would number them by case
+
+
 def _append(work: Work, row: Case, line: MeterSwapView) -> None:
-    position = len(work.session.scalars(select(MeterSwap.position).filter_by(case_id=row.id)).all())
-    work.session.add(MeterSwap(case_id=row.id, position=position, utility=row.utility, line=line))
-    work.session.flush()  # a flush of several lines would number them by case
+    add_line(work.session, row.utility, row.id, line)
     changes.record_for_utility(
         work, row, "case.meter_swap_undone" if line.reverses else "case.meter_swapped"
     )

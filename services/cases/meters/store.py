@@ -26,6 +26,7 @@ from services.cases.meters.model import (
     MeterSwapExport,
 )
 from services.cases.model import Case
+from services.chassis.db import restores
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 
@@ -88,10 +89,18 @@ def select_to_check(utility: str) -> CompoundSelect[str]:
     return jobs.union_all(register.in_conflict(utility))
 
 
+def series(utility: str) -> str:
+    return f"meter_export:{utility}"
+
+
+def last_export(session: Session, utility: str) -> int:
+    last = session.scalar(select(func.max(MeterSwapExport.number)).filter_by(utility=utility))
+    return max(last or 0, restores.floor(session, series(utility)))
+
+
 def add_export(session: Session, utility: str, now: datetime) -> int:
     """Give the unexported swaps the next number, and return their count."""
-    last = session.scalar(select(func.max(MeterSwapExport.number)).filter_by(utility=utility))
-    number = (last or 0) + 1
+    number = last_export(session, utility) + 1
     waiting = select(*_KEY).filter_by(utility=utility, export=None).order_by(*_IN_ORDER)
     taken = update(MeterSwap).where(tuple_(*_KEY).in_(waiting.limit(MAX_EXPORTED)))
     count = len(session.scalars(taken.values(export=number).returning(MeterSwap.position)).all())

@@ -43,14 +43,14 @@ def apply(
     Raises ConfirmationMissing.
     """
     if not case.row.firm_id:  # nobody has to give the case up
-        _hand_over(case, firm, {"reason": reason})
+        hand_over(case, firm, {"reason": reason})
     elif utility_rules.get(case.work.session, case.row.utility).transfer == "new_application":
         _ask_for_new_application(case, firm, reason)
     else:
         _ensure_confirmed(confirmations)
         case.work.checks.ask(Question("items_withheld", _list_withheld_items(case)))
         recorded = [each.model_dump() for each in confirmations]
-        _hand_over(
+        hand_over(
             case, firm, {"reason": reason, "confirmations": recorded}, former_pays=former_pays
         )
 
@@ -88,7 +88,7 @@ def _list_withheld_items(case: LockedCase) -> list[int]:
     return [x.number for x in items if x.state == "open" and withheld.hides_text(x.text)]
 
 
-def _hand_over(
+def hand_over(
     case: LockedCase, firm: FirmRef, facts: dict[str, Any], *, former_pays: bool = False
 ) -> None:
     """Make `firm` the applicant and store a snapshot for the previous firm.

@@ -39,7 +39,7 @@ def on_text_withheld(event: TextWithheld, work: Work) -> None:
     passages = frozenset(event.passages)
     if row.lifecycle == "appeal":  # its answers are also shown as the appeal's text
         passages |= passages_of(*(str(each) for values in answers.values() for each in values))
-    before = row.withheld or Withheld()
+    before = row.withheld if row.withheld and not row.withheld.is_provisional else Withheld()
     persons, openings = _secrets(case, event.unpublished_sources)
     row.withheld = Withheld(
         revision=event.revision,

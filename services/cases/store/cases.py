@@ -12,7 +12,7 @@ from pydantic import BaseModel
 from sqlalchemy import Select, Text, bindparam, exists, literal_column, select, update
 from sqlalchemy.orm import Session
 
-from services.cases.contract.errors import CaseNotFound
+from services.cases.contract.errors import CaseLost, CaseNotFound
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.parties import CaseLink, ZoneView
 from services.cases.domain.deadlines import local_day
@@ -26,6 +26,8 @@ from services.cases.store.access import (
     visible,
     visible_to,
 )
+from services.chassis import ids
+from services.chassis.db import restores
 from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.db.reads import IS_LOGGED, read_parameters, record_case_read
 from services.chassis.db.work import Work, once_per_read
@@ -86,8 +88,16 @@ def get(work: Work, case_id: str) -> Case:
     """Return a case that the actor may see, and log the read. Raises CaseNotFound."""
     case = read(work, case_id)
     if case is None:
-        raise CaseNotFound
+        raise not_found(work.session, case_id)
     return case
+
+
+def not_found(session: Session, case_id: str) -> CaseNotFound:
+    """Return the refusal. An id shows when it was made, so nothing of a lost case is needed."""
+    made_at = ids.created_at(case_id)
+    if made_at and (restore := restores.find_undoing(session, made_at)):
+        return CaseLost(backup_at=restore.backup_at.isoformat(), at=restore.at.isoformat())
+    return CaseNotFound()
 
 
 @once_per_read
@@ -125,7 +135,7 @@ def lock(work: Work, case_id: str) -> Case:
     """Lock and return a case that the actor may see. Raises CaseNotFound."""
     case = _select_visible(work, case_id, lock=True)
     if case is None:
-        raise CaseNotFound
+        raise not_found(work.session, case_id)
     return case
 
 

@@ -8,10 +8,10 @@ from sqlalchemy import ColumnElement, and_, false, select, type_coerce
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session
 
-from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.case import CaseView
 from services.cases.model import Case, KnownFirm, PreviousFirm
 from services.cases.store.access import is_firm_reader
+from services.cases.store.cases import not_found
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
@@ -46,7 +46,7 @@ def get(work: Work, case_id: str) -> PreviousFirm:
         select(PreviousFirm).where(PreviousFirm.case_id == case_id, _is_own(work.actor))
     )
     if previous is None:
-        raise CaseNotFound
+        raise not_found(work.session, case_id)
     record_case_read(work, case_id)
     return previous
 

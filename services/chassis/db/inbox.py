@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.chassis.db.planned import run_planned
-from services.chassis.db.tables import Inbox
+from services.chassis.db.tables import Inbox, Restore
 from services.chassis.messages import Envelope
 from services.chassis.settings import settings
 
@@ -28,6 +28,7 @@ WHERE NOT EXISTS (
     SELECT FROM inbox
     WHERE source = %(source)s AND aggregate = %(aggregate)s AND sequence < %(sequence)s
       AND handled_at IS NULL AND parked_at IS NULL)
+  AND NOT EXISTS (SELECT FROM restore WHERE last_event_at < %(sent_at)s AND at > %(sent_at)s)
 ON CONFLICT DO NOTHING RETURNING true
 """
 """Two statements in one round trip; the second sees commits made while the first waited."""
@@ -65,7 +66,7 @@ def arrive(session: Session, envelope: Envelope, at: datetime) -> Arrival:
 
     - `new`: handle it in this transaction; it is marked as handled on commit.
     - `behind`: it is queued in the table behind an unhandled event of the same aggregate.
-    - `known`: it is a duplicate.
+    - `known`: it is a duplicate, or the broker has retained it from a period that a restore undid.
 
     The aggregate is locked until the transaction ends, so its events are never handled
     concurrently.
@@ -76,10 +77,14 @@ def arrive(session: Session, envelope: Envelope, at: datetime) -> Arrival:
         "source": envelope.source,
         "aggregate": envelope.aggregate,
         "sequence": envelope.sequence,
+        "sent_at": envelope.at,
         "at": at,
     }
     if run_planned(session, _ARRIVE, row):
         return "new"
+    undoing = select(Restore).where(Restore.last_event_at < envelope.at, Restore.at > envelope.at)
+    if session.scalar(select(undoing.exists())):
+        return "known"
     return "behind" if store(session, envelope, at) else "known"
 
 

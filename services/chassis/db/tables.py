@@ -1,4 +1,4 @@
-"""The chassis tables: outbox, inbox, idempotency keys, audit log and ended sessions."""
+"""The chassis tables: outbox, inbox, idempotency keys, audit log, ended sessions and restores."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import BigInteger, Identity, Index, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from services.chassis.db.base import Base
+from services.chassis.db.base import Base, SortedId
 
 
 class Outbox(Base):
@@ -132,3 +132,60 @@ class EndedSession(Base):
 
     session_id: Mapped[str] = mapped_column(primary_key=True)
     at: Mapped[datetime]
+
+
+class Restore(Base):
+    """A restore of a backup. What was stored between `backup_at` and `at` was undone."""
+
+    __tablename__ = "restore"
+
+    id: Mapped[str] = mapped_column(primary_key=True)
+    """The same in every service's database."""
+    backup_at: Mapped[datetime]
+    last_event_at: Mapped[datetime]
+    """The time of the newest event in any of the backup's outboxes."""
+    at: Mapped[datetime]
+    is_complete: Mapped[bool]
+    """Whether all that had changed since the backup could be read from the replaced databases."""
+    floors: Mapped[dict[str, Any]] = mapped_column(default=dict)
+    """The highest number that may have been issued, for each series that has no counter row."""
+
+
+class RestoreRow(Base):
+    """A row of a replaced database, which the restore command leaves for the service's start."""
+
+    __tablename__ = "restore_row"
+
+    restore_id: Mapped[str] = mapped_column(primary_key=True)
+    source: Mapped[str] = mapped_column(primary_key=True)
+    """The row's table, or `note` for the `Restore` itself."""
+    position: Mapped[int] = mapped_column(BigInteger, primary_key=True)
+    data: Mapped[dict[str, Any]]
+
+
+class RestoreTask(Base):
+    """The review of a restore by one role at one utility."""
+
+    __tablename__ = "restore_task"
+
+    restore_id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    role: Mapped[str] = mapped_column(primary_key=True)
+    done_at: Mapped[datetime | None]
+    done_by: Mapped[str] = mapped_column(default="")
+
+
+class RestoreFinding(Base):
+    """A line in the report of a restore. `messages.restores.Finding` describes the fields."""
+
+    __tablename__ = "restore_finding"
+
+    id: Mapped[SortedId] = mapped_column(primary_key=True)
+    restore_id: Mapped[str]
+    utility: Mapped[str]
+    kind: Mapped[str]
+    subject: Mapped[str]
+    at: Mapped[datetime]
+    subject_id: Mapped[str]
+    detail: Mapped[str]
+    inform: Mapped[str]

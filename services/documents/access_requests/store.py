@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Select, exists, func, select, tuple_
 from sqlalchemy.orm import Session
 
 from services.chassis.clock import OSLO
-from services.chassis.db import cursors
+from services.chassis.db import cursors, restores
 from services.chassis.db.cursors import paginate
 from services.chassis.messages import Actor
 from services.chassis.norway import start_of_day
@@ -37,7 +37,11 @@ def take_number(session: Session, utility: str, year: int) -> int:
     last = select(func.max(AccessRequest.number)).where(
         AccessRequest.utility == utility, AccessRequest.year == year
     )
-    return (session.scalar(last) or 0) + 1
+    return max(session.scalar(last) or 0, restores.floor(session, series(utility, year))) + 1
+
+
+def series(utility: str, year: int) -> str:
+    return f"access_request:{utility}:{year}"
 
 
 def find(session: Session, actor: Actor, request_id: str, *, lock: bool = False) -> AccessRequest:

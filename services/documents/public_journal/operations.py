@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Row
 
 from services.chassis.clock import OSLO
-from services.chassis.db import cursors
+from services.chassis.db import cursors, restores
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, is_practice
@@ -64,12 +64,13 @@ def _settings(row: PublicJournal | None) -> PublicJournalSettings:
 def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournalPage:
     """List the published entries of a period, by default the last 30 published days.
 
-    Raises PublicJournalOff, and InvalidRequest for a reversed period, one longer than a year, or
-    an invalid cursor.
+    Raises PublicJournalOff, PausedAfterRestore, and InvalidRequest for a reversed period, one
+    longer than a year, or an invalid cursor.
     """
     settings = work.session.get(PublicJournal, request.utility)
     if settings is None or settings.since is None or is_practice(request.utility):
         raise PublicJournalOff
+    restores.ensure_not_paused(work.session, request.utility)
     if request.since and request.until and request.until < request.since:
         raise InvalidRequest(errors=[FieldError(field="until", code="before_start")])
     newest = work.now.astimezone(OSLO).date() - timedelta(days=settings.delay_days)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from services.chassis import ids
-from services.chassis.db import ended_sessions
+from services.chassis.db import ended_sessions, restores
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.identity.api_keys import store
@@ -128,8 +128,10 @@ def check_api_key(request: CheckApiKey, work: Work) -> CheckedSession:
     """Authenticate an API key and record the time and IP address of its use.
 
     Raises SessionEnded if the key is unknown, revoked or expired, or its firm is not approved.
+    Raises PausedAfterRestore.
     """
     key, firm, known = store.get_by_secret(work.session, request.secret, work.now)
+    restores.ensure_not_paused(work.session, key.utility)
     if request.caller.address:
         _record_use(work, key, request.caller.address)
     actor = machine(work, key, firm, known) if firm and known else utility_machine(key)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.chassis.db import restores
 from services.chassis.db.work import Work
 from services.chassis.messages import Edit
 from services.chassis.messages.modules import unavailable_modules
@@ -49,7 +50,8 @@ from services.identity.store import utilities
 
 def list_utilities(_request: ListUtilities, work: Work) -> Utilities:
     """List utilities by name, with the training utility last."""
-    return Utilities(items=[utility_view(row) for row in utilities.list_all(work.session)])
+    items = [utility_view(row) for row in utilities.list_all(work.session)]
+    return Utilities(items=items, lost_period=restores.find_recent(work))
 
 
 def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:

@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, delete, exists, func, select, tuple_, upda
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db import restores
 from services.chassis.messages import Actor
 from services.notify.contract.operations.webhooks import ListWebhookDeliveries
 from services.notify.contract.webhook_errors import WebhookNotFound
@@ -111,6 +112,7 @@ def lock_due(
         select(Webhook)
         .where(
             Webhook.paused.is_(None),
+            ~restores.is_paused(Webhook.utility),
             Webhook.slow == slow,
             Webhook.next_at <= now,
             Webhook.leased_until.is_(None) | (Webhook.leased_until <= now),

@@ -906,6 +906,22 @@
     GET /api/v1/operator/retention-rules:
     GET /api/v1/operator/disposals:
 
+- rule: Administrators, archivists and the duty centre read the report of a restore
+  of: operator
+  in: [administrator, archivist, duty_officer, neighbour]
+  else: 403
+  routes:
+    GET /gjenoppretting:
+    GET /api/v1/operator/restores:
+
+- rule: The archive's review of a restore is finished by an archivist or an administrator
+  of: operator
+  in: [administrator, archivist, neighbour]
+  else: 403
+  routes:
+    POST /gjenoppretting/{restore_id}: {form: {role: archivist}}
+    POST /api/v1/operator/restores/{restore_id}/review: {body: {role: archivist}}
+
 - rule: Unanswered cases are closed by an approver
   of: operator
   in: [approver, neighbour]

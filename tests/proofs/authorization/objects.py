@@ -61,6 +61,7 @@ def objects_of(town: Town) -> Objects:
         "id": "cases.none",
         "service": "cases",
         "event_id": "none",
+        "restore_id": "none",
         "first_picture": "0",
         "release_id": "none",
         "view_id": "none",

@@ -22,6 +22,7 @@ from services.cases.contract.events.urgent_work import DocumentationOwed
 from services.cases.contract.events.waiting import WorkStarted
 from services.cases.contract.types.parties import NO_FIRM
 from services.chassis import clock
+from services.chassis.db.tables import Restore
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Refusal
 from services.chassis.seal import seal
@@ -51,6 +52,7 @@ from services.notify.on_call import blocked_phones
 from services.notify.public_notices import alerts, approval
 from services.notify.public_notices.model import Subscription
 from services.notify.publishing import release
+from services.notify.restores import alerts as restore_alerts
 from services.notify.seminars import mail as seminar_mail
 from services.notify.seminars.model import SeminarRemark
 from services.notify.seminars.operations import remarks
@@ -169,6 +171,9 @@ class Office:
             account_alarms.report_set_aside(work, 1, "portalen@liv.example")
             blocked = BlockedPhone(phone=OUTSIDERS_MOBILE, name="", since=work.now)
             blocked_phones._mail(work, self.utility, blocked)
+            restore = Restore(id=seeded.identifier(), backup_at=work.now, at=work.now)
+            for notices in ([], [SimpleNamespace(title={"nb": "Kok vannet"})]):
+                restore_alerts.alert(work, restore, notices)
             for firm_id in (self.firm["firm_id"], ""):
                 hook = SimpleNamespace(webhook_id="w", name="Ordre", utility=self.utility)
                 hook.firm_id = firm_id

@@ -132,7 +132,11 @@ class Portal:
         for spec in declared(declaration, ListenerSpec):
             self._listeners[spec.event.type_name()].append((service, spec))
         self._sweeps |= {spec.name: (service, spec) for spec in declared(declaration, SweepSpec)}
-        for spec in declared(declaration, StartSpec):
+        self.start_service(service)
+
+    def start_service(self, service):
+        self.current = service
+        for spec in declared(type(self.services[service]), StartSpec):
             with transaction.begin(Actor.system(service)) as work:
                 spec.run(work)
 
@@ -141,6 +145,9 @@ class Portal:
         self.set_clock(START)
         self.events.clear()
         self.paused.clear()
+        self.restart()
+
+    def restart(self):
         self._objects.with_name("portals.json").unlink(missing_ok=True)
         for service in self.services.values():
             service.unit_of_work = UnitOfWork()

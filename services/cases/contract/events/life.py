@@ -97,3 +97,7 @@ class ReceiptReissued(ReceiptEvent):
 
 class PersonNotified(CaseEvent):
     """A letter was written to the person who applied; it is in `steps`."""
+
+
+class CaseRestored(CaseEvent):
+    """A backup was restored, which has undone the case's later steps."""

@@ -8,6 +8,6 @@ from services.chassis.messages.waiting_work import WaitingWork
 
 
 class GetWaitingWork(Query[WaitingWork]):
-    """Count the firms and qualifications that wait for the caller's roles."""
+    """Count the firms, qualifications and restores that wait for the caller's roles."""
 
-    access = staff("firm_registrar", "administrator")
+    access = staff("firm_registrar", "administrator", "archivist", "duty_officer")

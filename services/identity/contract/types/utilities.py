@@ -9,6 +9,7 @@ from pydantic import Field
 
 from services.chassis.messages import Email, Message, version_of
 from services.chassis.messages.modules import Module
+from services.chassis.messages.restores import LostPeriod
 from services.chassis.norway import Latitude, Longitude, PostalAddress, ShownPhone
 from services.chassis.norway.utm import utm_zone_of
 from services.identity.contract.types.enums import Language
@@ -134,3 +135,5 @@ class Utilities(Message):
     """Every utility of the installation."""
 
     items: list[UtilityView]
+    lost_period: LostPeriod | None = None
+    """What the latest restore of a backup has undone, if that was recently."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from services.chassis import ids
+from services.chassis.db import restores
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing, RoleMissing
 from services.identity.contract.errors import CalendarAddressNotFound
@@ -61,6 +62,7 @@ def check_calendar_address(request: CheckCalendarAddress, work: Work) -> Calenda
     CalendarAddressNotFound, also if the owner has lost access.
     """
     address, person = calendars.get_by_secret(work.session, request.secret, request.portal)
+    restores.ensure_not_paused(work.session, address.utility)
     if address.portal == "contractor":
         firms = people.firms_of(work.session, person.person_id)
         actor = actors.contractor(work, person, firms, address)

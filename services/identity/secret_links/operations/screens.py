@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from services.chassis import ids
+from services.chassis.db import restores
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Nothing
 from services.identity.contract.errors import ScreenNotFound
@@ -56,6 +57,7 @@ def end_screen(request: EndScreen, work: Work) -> Nothing:
 
 def check_screen(request: CheckScreen, work: Work) -> ScreenReader:
     screen = store.get_by_secret(work.session, request.secret, request.utility)
+    restores.ensure_not_paused(work.session, screen.utility)
     if screen.seen_at is None or work.now - screen.seen_at >= LAST_SEEN_INTERVAL:
         screen.seen_at = work.now
     reader = Actor(

@@ -9,6 +9,8 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
     "completion": ("documentation_", "part_", "duty_"),
     "duty": (
         "incident",
+        "restore_check_notices",
+        "restore_lost_notices",
         "shift_",
         "sms_blocked",
         "swap_",
@@ -32,6 +34,7 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
         "password_",
         "phone_",
         "recovery_",
+        "restore_to_review",
         "staff_",
         "successor_",
         "step_up_",

@@ -20,6 +20,7 @@ from services.cases.contract.events import (
 )
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.journal import CaseDisposed, ShieldingChanged
+from services.cases.contract.events.life import CaseRestored
 from services.cases.contract.events.mail_answers import MailAnswerSettled
 from services.cases.contract.events.owners import OwnerLinkIssued, RepairLetterOrdered
 from services.chassis.db.work import Work
@@ -68,6 +69,7 @@ SILENT_EVENTS = (
     completion.FileTakenBack,
     decisions.ProposalTakenBack,
     duties.DutyAnswered,
+    CaseRestored,
     ShieldingChanged,
     RepairLetterOrdered,
     life.CaseCreated,

@@ -1,0 +1,1 @@
+"""The report of a restore, and its review."""

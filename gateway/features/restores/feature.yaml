@@ -1,0 +1,5 @@
+administration:
+  - {href: /gjenoppretting, title: restores.title, lead: restores.card, group: portal, position: 245, roles: [administrator]}
+help:
+  operator:
+    /gjenoppretting: drift#etter-en-gjenoppretting

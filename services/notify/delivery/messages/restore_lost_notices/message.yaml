@@ -1,0 +1,5 @@
+audience: person
+urgency: ordinary
+channels: [sms, email]
+at_night: true
+values: [count, title, starts, ends, link]

@@ -1,0 +1,4 @@
+audience: person
+urgency: ordinary
+channels: [email]
+values: [starts, ends, link]

@@ -1,0 +1,1 @@
+"""After a restore: what was ended or sent stays so, and staff learn what was lost."""

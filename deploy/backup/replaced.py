@@ -95,7 +95,7 @@ def _queries(
 ) -> Iterator[str]:
     for table, condition in tables.items():
         query = (
-            f"SELECT %(id)s, '{table}', row_number() OVER (), to_jsonb(saved) "  # noqa: S608
+            f"SELECT %(id)s, '{table}', row_number() OVER (), to_jsonb(saved) "  # noqa: S608 - constants
             f'FROM "{table}" AS saved WHERE {condition}'
         )
         yield source.cursor().mogrify(query, values).decode()

@@ -59,7 +59,7 @@ from services.cases.updates.reactions import (
     posting,
 )
 from services.chassis import housekeeping
-from services.chassis.db import misuse, restores
+from services.chassis.db import misuse
 from services.chassis.transport import expose_features
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
@@ -117,7 +117,7 @@ class CasesService:
 
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
-    list_findings = expose(restores.list_findings, ListFindings)
+    list_findings = expose(housekeeping.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
     export_mine = expose(RECORDS.export_mine, ExportMine)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import ColumnElement
 
-from services.chassis.db import own_data, parked_events, trail
+from services.chassis.db import own_data, parked_events, restores, trail
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.messages.housekeeping import (
@@ -18,6 +18,7 @@ from services.chassis.messages.housekeeping import (
     ReplayParkedRequest,
 )
 from services.chassis.messages.own_data import ExportMineRequest, OwnEntries
+from services.chassis.messages.restores import Findings, ListFindingsRequest
 from services.chassis.messages.trail import (
     FollowAuditLogRequest,
     ListActivityRequest,
@@ -45,6 +46,10 @@ def replay_parked(request: ReplayParkedRequest, work: Work) -> Nothing:
     parked_events.replay(work.session, request.event_id, work.actor.utility, work.now)
     work.record("event_replayed", chain=f"inbox:{request.event_id}", facts={})
     return Nothing()
+
+
+def list_findings(request: ListFindingsRequest, work: Work) -> Findings:
+    return restores.page_findings(work, request.cursor)
 
 
 @dataclass(frozen=True)

@@ -78,7 +78,7 @@ from services.cases.contract.events.waiting import (
     WorkStarted,
 )
 from services.chassis import housekeeping
-from services.chassis.db import misuse, restores
+from services.chassis.db import misuse
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, sweep
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start
@@ -132,7 +132,7 @@ class DocumentsService:
 
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
-    list_findings = expose(restores.list_findings, ListFindings)
+    list_findings = expose(housekeeping.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
     export_mine = expose(RECORDS.export_mine, ExportMine)

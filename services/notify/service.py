@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from services.chassis import housekeeping
-from services.chassis.db import restores
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, pump, sweep
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start
@@ -81,7 +80,7 @@ class NotifyService:
 
     batch = expose_batch()
     canary = expose(housekeeping.canary, Canary)
-    list_findings = expose(restores.list_findings, ListFindings)
+    list_findings = expose(housekeeping.list_findings, ListFindings)
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
     export_mine = expose(RECORDS.export_mine, ExportMine)

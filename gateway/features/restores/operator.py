@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, get_args
 
 from fastapi import Request, Response
 
@@ -12,6 +12,7 @@ from gateway.ui import delivery_labels
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
+from services.chassis.messages.restores import Reviewer
 from services.identity.contract.operations.restores import ListRestores, ReviewRestore
 
 router = operator_pages()
@@ -23,8 +24,14 @@ async def show_restores(
 ) -> Response:
     """Show what each restore has lost, and the tasks that it has left."""
     reports = await load_reports(caller)
+    own = [role for role in get_args(Reviewer) if caller.actor.has(role, "administrator")]
     return await page(
-        request, caller, "operator/restores.html", restores=reports.items, words=delivery_labels
+        request,
+        caller,
+        "operator/restores.html",
+        restores=reports.items,
+        own_tasks=own,
+        words=delivery_labels,
     )
 
 

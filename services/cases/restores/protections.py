@@ -72,20 +72,19 @@ def _end_owner_links(row: Case, newer: Case) -> None:
 
 def _reduce(restoring: Restoring, case: LockedCase, party: CaseParty, newer: CaseParty) -> None:
     session, row = case.work.session, case.row
-    about = {"party": party.firm, "role": party.role}
     if newer.state not in ("invited", "active"):
         had_access = party.state == "active"
         copy(newer, party, "state", "ended_at")
         parties.copy_to_case(session, row)
         orders.reassign_to_applicant(session, row, party.firm_id)
         case.note("end_party", {"firm": party.firm.name, "role": party.role})
-        case.emit(PartyEnded, **about)
+        case.emit(PartyEnded, party=party.firm, role=party.role)
         if had_access:
             changes.record_access_ended(case.work, row, party.firm_id)
     elif newer.right == "read" != party.right:
         party.right, row.version = newer.right, row.version + 1
         parties.copy_to_case(session, row)
-        case.emit(PartyCorrected, **about, right=party.right)
+        case.emit(PartyCorrected, party=party.firm, role=party.role, right=party.right)
     else:
         return
     restoring.report(row.utility, "withdrawal", party.firm.name, detail=row.number or "")

@@ -16,7 +16,6 @@ from services.chassis.messages.restores import (
     Finding,
     FindingKind,
     Findings,
-    ListFindingsRequest,
     LostPeriod,
     PausedAfterRestore,
 )
@@ -63,7 +62,7 @@ def find_recent(work: Work) -> LostPeriod | None:
     """Return the period that the restores of the last days have undone, if there were any."""
     period = select(func.min(Restore.backup_at), func.max(Restore.at))
     start, end = work.session.execute(period.where(Restore.at > work.now - ANNOUNCED_FOR)).one()
-    return start and LostPeriod(backup_at=start, at=end)
+    return LostPeriod(backup_at=start, at=end) if start else None
 
 
 def select_open_tasks(work: Work) -> Select[str]:
@@ -72,7 +71,7 @@ def select_open_tasks(work: Work) -> Select[str]:
     return open_tasks.where(RestoreTask.role.in_(work.actor.roles)).distinct()
 
 
-def list_findings(request: ListFindingsRequest, work: Work) -> Findings:
+def page_findings(work: Work, cursor: str) -> Findings:
     """List the findings at the caller's utility that their roles may read."""
     actor = work.actor
     own = [kind for role, kinds in READ_BY.items() if actor.has(role) for kind in kinds]
@@ -80,10 +79,10 @@ def list_findings(request: ListFindingsRequest, work: Work) -> Findings:
     rows = work.session.scalars(
         select(RestoreFinding)
         .filter_by(utility=actor.utility)
-        .where(RestoreFinding.kind.in_(kinds), RestoreFinding.id > request.cursor)
+        .where(RestoreFinding.kind.in_(kinds), RestoreFinding.id > cursor)
         .order_by(RestoreFinding.id)
         .limit(PAGE_SIZE + 1)
     ).all()
-    shown, cursor = paginate(rows, PAGE_SIZE, lambda last: last.id)
+    shown, following = paginate(rows, PAGE_SIZE, lambda last: last.id)
     items = [Finding.model_validate(row, from_attributes=True) for row in shown]
-    return Findings(items=items, next=cursor)
+    return Findings(items=items, next=following)

@@ -49,8 +49,8 @@ def shield(restoring: Restoring) -> None:
     orphaned: defaultdict[str, list[str]] = defaultdict(list)
     for shielding, entry in shielded:
         if session.get(Document, entry.id) is None and not shielding.along:
-            for case in persons.lock_group(session, entry.case_id):
-                orphaned[case.case_id] += [*(entry.persons or ()), *(shielding.protects or ())]
+            for related in persons.lock_group(session, entry.case_id):
+                orphaned[related.case_id] += [*(entry.persons or ()), *(shielding.protects or ())]
     for shielding, entry in shielded:
         if row := session.get(Document, entry.id):
             row.persons = (

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from typing import Any
 
 from sqlalchemy import delete, select
 
@@ -17,7 +18,7 @@ from services.identity.people.rules.acting import Acting
 
 type Post = Membership | Staff
 type Posts = Mapping[Acting, Post]
-_FACTORS = (Totp, Passkey, RecoveryCode, AnsattportenLink, ProviderAccount)
+_FACTORS: tuple[Any, ...] = (Totp, Passkey, RecoveryCode, AnsattportenLink, ProviderAccount)
 _CREDENTIALS = ("email", "password", "mobile", "mobile_changed_at", "held_until")
 
 

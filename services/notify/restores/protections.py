@@ -78,7 +78,8 @@ def unpublish(restoring: Restoring) -> None:
 def remove_photos(restoring: Restoring) -> None:
     session = restoring.work.session
     for removal, stored in restoring.compare(IncidentEntry):
-        if stored is None and session.get(Incident, removal.reference):
+        incident = session.get(Incident, removal.reference)
+        if incident and stored is None:
             session.add(removal)
     for entry in restoring.audited(IncidentPhotoRemoved.type_name()):
         restoring.at(entry.utility).emit(IncidentPhotoRemoved.model_validate(entry.facts))

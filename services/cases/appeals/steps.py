@@ -19,6 +19,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import NothingToAppeal
 from services.cases.contract.events.appeals import AppealHandled, AppealPrepared, CaseAppealed
 from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.enums import AppealStep
 from services.cases.contract.types.parties import PersonRef
 from services.cases.contract.types.records import ReminderSubject
@@ -61,6 +62,7 @@ def start_appeal(
     row.interim_due_at = None if appeal_case else interim_due(received_at)
     row.appeal = AppealView(
         text=text,
+        written_by=written_by(work.actor.firm_id, "text"),
         document_ids=list(document_ids),
         by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
         received_at=received_at,

@@ -226,9 +226,14 @@ class LockedCase(VisibleCase):
         *,
         actor: Actor | None = None,
         internal: bool = False,
+        author: str = "",
     ) -> CaseHistory:
-        """Add a history entry, shown in the timeline, without a transition."""
-        return self._write_history(action, facts, actor or self.actor, internal=internal)
+        """Add a history entry, shown in the timeline, without a transition.
+
+        `author` is the firm that wrote the reason, if that is not the actor's.
+        """
+        by = actor or self.actor
+        return self._write_history(action, facts, by, internal=internal, author=author)
 
     def emit[E: CaseEvent](
         self, event: type[E], *, actor: Actor | None = None, **facts: Any
@@ -348,7 +353,13 @@ class LockedCase(VisibleCase):
         return self.type.step_of(target, self.row.form)
 
     def _write_history(
-        self, action: str, facts: dict[str, Any], by: Actor, *, internal: bool = False
+        self,
+        action: str,
+        facts: dict[str, Any],
+        by: Actor,
+        *,
+        internal: bool = False,
+        author: str = "",
     ) -> CaseHistory:
         row = self.row
         if not internal and by.audience == "operator":
@@ -370,6 +381,7 @@ class LockedCase(VisibleCase):
             by_audience=by.audience,
             by_id=by.user_id,
             by_name=by.name,
+            written_by=author or by.firm_id,
             internal=internal,
             facts=facts,
         )

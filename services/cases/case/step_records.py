@@ -67,7 +67,8 @@ def with_codes(record: CaseRecord, codes: Mapping[str, str]) -> CaseRecord:
 
 
 def _of_step(step: CaseHistory, order: WorkOrder | None) -> CaseRecord:
-    text = _details(order) if order and step.action in ("order_work", "order_change") else ""
+    has_details = step.action in ("order_work", "order_change")
+    text = _details(order, step.written_by) if order and has_details else ""
     record = _with_facts(records.of_step(step, text), step.facts)
     return records.with_firm(record, order.firm.firm_id, order.firm.name) if order else record
 
@@ -76,11 +77,11 @@ def _with_facts(record: CaseRecord, facts: Mapping[str, Any]) -> CaseRecord:
     return record.model_copy(update={"facts": list(_facts(facts)), "until": _last_day(facts)})
 
 
-def _details(order: WorkOrder) -> str:
-    details = order.details
-    affected = details.affected.who if details.affected else ""
-    texts = details.description, details.dimension, details.on_site, affected
-    return "\n\n".join(filter(None, texts))
+def _details(order: WorkOrder, firm_id: str = "") -> str:
+    """Return the texts, or those that the firm wrote. Another author's are in an earlier record."""
+    texts = order.details.texts.items()
+    own = (text for name, text in texts if not firm_id or order.written_by.get(name) == firm_id)
+    return "\n\n".join(filter(None, own))
 
 
 def _facts(facts: Mapping[str, Any]) -> Iterator[tuple[str, Texts]]:

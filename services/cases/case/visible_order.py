@@ -114,6 +114,7 @@ class VisibleOrder:
             zone=row.zone,
             crew=self.crew_name,
             details=row.details,
+            written_by=row.written_by,
             radius_metres=row.radius_metres,
             wasted_trips=row.wasted_trips,
             told_wrong_time=self.told_wrong_time,

@@ -39,6 +39,8 @@ class Delivery(Protocol):
     @property
     def text(self) -> str: ...
     @property
+    def written_by(self) -> dict[str, str]: ...
+    @property
     def document_ids(self) -> list[str]: ...
     @property
     def taken(self) -> list[TakenAt]: ...
@@ -103,6 +105,7 @@ def _with_delivery(item: ChecklistItem, delivery: Delivery | None) -> ChecklistI
         update={
             "status": delivery.status,
             "text": delivery.text,
+            "written_by": delivery.written_by,
             "document_ids": delivery.document_ids,
             "taken": delivery.taken,
             "delivered_at": delivery.delivered_at,

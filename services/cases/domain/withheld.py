@@ -3,17 +3,22 @@
 The documents service decides what is shielded. Free text is recognised by its content, so that
 copies are withheld too: a condition in the checklist, or a reason in an order's log. A protected
 person is removed from every text of a view, and a protected correspondent from what staff wrote.
+The firm that wrote a text reads the names in it, since a gap would confirm a guess.
 """
 
 from __future__ import annotations
 
+import hashlib
+import json
 import re
 from collections.abc import Iterator
+from itertools import groupby
 from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
 from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.case import CaseRow, CaseView, TimelineEntry
 from services.cases.contract.types.completion import ChecklistItem
 from services.cases.contract.types.decisions import DecisionView
@@ -77,8 +82,12 @@ class Withheld(BaseModel):
     """The shielded submissions that protect the client, each with whether it does from firms."""
     title: bool = False
     """Whether the case's title has one of the `names`."""
+    typed: frozenset[str] = frozenset()
+    """The `answer_key` of each answer that a firm has given in the form."""
     reader_id: str = Field(default="", exclude=True)
-    """The firm that reads, which retains the names in its own messages and decisions."""
+    """The firm that reads, which retains the names in what it wrote and in its decisions."""
+    own_fields: frozenset[str] = Field(default=frozenset(), exclude=True)
+    """The fields that the reader wrote, in the view that is being masked."""
 
     @property
     def is_empty(self) -> bool:
@@ -101,7 +110,8 @@ class Withheld(BaseModel):
     def hides_answer(self, field: str, value: Any) -> bool:
         is_quoted = isinstance(value, str) and bool(quoted_in(value, self.phrases))
         is_named = field not in _OF_THE_JOB and mentions(value, self.names)
-        return is_quoted or is_named or value in self.answers.get(field, ())
+        is_secret = is_named and answer_key(self.reader_id, field, value) not in self.typed
+        return is_quoted or is_secret or value in self.answers.get(field, ())
 
     def with_answers(self, answers: dict[str, Any]) -> Withheld:
         """Return a copy that also withholds these values, except for the property."""
@@ -129,16 +139,23 @@ class Withheld(BaseModel):
         if (self.names or self.correspondents) and self._is_readers(view):
             return self._without("names", "correspondents").mask(view, language)
         of_firm = _written_by_firm(view) if self.correspondents else ()
+        within = self._within(view) if isinstance(view, Authored) else self
         fields = {
-            name: (self._without("correspondents") if name in of_firm else self)._masked(
+            name: (within._without("correspondents") if name in of_firm else within)._masked(
                 name, value, language
             )
             for name, value in view
         }
-        return view.model_copy(update=fields | self._by_source(view, language))
+        if isinstance(view, ChecklistItem) and within.own_fields and not self.hides_text(view.text):
+            fields["text"] = "\n\n".join(within._notes(view.text, language))
+        return view.model_copy(update=fields | within._by_source(view, language))
 
     def _without(self, *fields: str) -> Withheld:
         return self.model_copy(update=dict.fromkeys(fields, frozenset()))
+
+    def _within(self, view: Authored) -> Withheld:
+        own = frozenset(name for name, firm in view.written_by.items() if firm == self.reader_id)
+        return self.model_copy(update={"own_fields": own})
 
     def _is_readers(self, view: BaseModel) -> bool:
         if isinstance(view, DialogueEntry):
@@ -165,7 +182,8 @@ class Withheld(BaseModel):
             return PLACEHOLDER[language]
         is_code = name not in _MAY_BE_ONE_WORD and _CODE.fullmatch(text)
         names = self.names | self.correspondents if name in _MAY_BE_ONE_WORD else self.names
-        return text if is_code or name in _OF_THE_JOB else without_names(text, names, language)
+        is_kept = is_code or name in _OF_THE_JOB or name in self.own_fields
+        return text if is_kept else without_names(text, names, language)
 
     def _by_source(self, view: BaseModel, language: Language) -> dict[str, Any]:
         """Return the new values of the fields that show a message or a form's answer."""
@@ -189,6 +207,13 @@ class Withheld(BaseModel):
                 return {"changes": list(self._changes(view))}
         return {"number": None} if isinstance(view, DutyView) and self.hides_text(view.text) else {}
 
+    def _notes(self, text: str, language: Language) -> Iterator[str]:
+        """Yield the parts of a text that several firms may have added paragraphs to."""
+        paragraphs = enumerate(text.split("\n\n"))
+        for is_own, run in groupby(paragraphs, lambda each: str(each[0]) in self.own_fields):
+            part = "\n\n".join(paragraph for _, paragraph in run)
+            yield part if is_own else without_names(part, self.names, language)
+
     def _changes(self, submission: SubmissionView) -> Iterator[FieldChange]:
         for change in submission.changes:
             before = None if self.hides_answer(change.field, change.before) else change.before
@@ -204,6 +229,12 @@ def _written_by_firm(view: BaseModel) -> tuple[str, ...]:
     if isinstance(view, OrderEntry | TimelineEntry):
         return ("reason", "facts") if view.by_firm else ()
     return next((names for kind, names in _FIRMS_TEXT if isinstance(view, kind)), ())
+
+
+def answer_key(firm_id: str, field: str, value: Any) -> str:
+    """Return the fingerprint of an answer in a form, with the firm that gave it."""
+    answer = json.dumps([firm_id, field, value], sort_keys=True, default=str)
+    return hashlib.sha256(answer.encode()).hexdigest()[:16]
 
 
 def withheld_from(actor: Actor, stored: Withheld | None) -> Withheld:
@@ -232,19 +263,23 @@ def shown_to[View: BaseModel](actor: Actor, stored: Withheld | None, view: View)
     return withheld_from(actor, stored).mask(view, actor.language)
 
 
-def restore_withheld[View: BaseModel](edited: View, stored: View) -> View:
-    """Return an edited view with the stored text wherever a placeholder was sent back."""
+def restore_withheld[View: BaseModel](edited: View, shown: View, stored: View) -> View:
+    """Return an edited view with the stored text wherever the `shown` text was sent back."""
     restored = {}
     for name, before in stored:
         after = getattr(edited, name)
         if isinstance(after, BaseModel) and before:
-            restored[name] = restore_withheld(after, before)
-        elif isinstance(after, str) and _is_masked(after, str(before)):
+            restored[name] = restore_withheld(after, getattr(shown, name), before)
+        elif isinstance(after, str) and is_sent_back(after, getattr(shown, name)):
             restored[name] = before
     return edited.model_copy(update=restored)
 
 
-def _is_masked(text: str, original: str) -> bool:
+def is_sent_back(text: str, shown: str) -> bool:
+    """Return whether a text is the one that was shown, perhaps with other placeholders.
+
+    Comparing it with the stored text would confirm a guess at a name, letter by letter.
+    """
     first, *others = _ANY_PLACEHOLDER.split(text)
-    is_framed = bool(others) and original.startswith(first) and original.endswith(others[-1])
-    return is_framed and all(each in original for each in others)
+    is_framed = bool(others) and shown.startswith(first) and shown.endswith(others[-1])
+    return text == shown or (is_framed and all(each in shown for each in others))

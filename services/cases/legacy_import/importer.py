@@ -259,6 +259,7 @@ class _Batch:
             by_audience="system",
             by_id="",
             by_name="",
+            written_by="",
             internal=True,
             facts={"caseworker": legacy.caseworker, "firm": legacy.firm, "orgnr": legacy.orgnr},
         )

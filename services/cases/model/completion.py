@@ -30,6 +30,8 @@ class DeliveredItem(Base):
     item: Mapped[str] = mapped_column(primary_key=True)
     status: Mapped[ItemStatus] = mapped_column(Text)
     text: Mapped[str] = mapped_column(default="")
+    written_by: Mapped[dict[str, Any]] = mapped_column(default=dict, server_default="{}")
+    """The firm that wrote each paragraph of `text`, by its position."""
     document_ids: Mapped[list[Any]] = mapped_column(default=list)
     taken: Mapped[list[TakenAt]] = mapped_column(Json(list[TakenAt]), default=list)
     delivered_at: Mapped[datetime | None]

@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, Index, text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.duties import DutyTerms, DutyView
 from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.contract.types.rules import RulesView
@@ -38,6 +39,8 @@ class Duty(Base):
     answered_at: Mapped[datetime | None]
     answered_by: Mapped[PersonRef | None] = mapped_column(Json(PersonRef))
     text: Mapped[str] = mapped_column(default="")
+    written_by: Mapped[str] = mapped_column(default="", server_default="")
+    """The firm that answered; empty for staff, or if unknown."""
     number: Mapped[float | None]
     document_ids: Mapped[list[Any]] = mapped_column(default=list)
 
@@ -61,6 +64,7 @@ class Duty(Base):
             answered_at=self.answered_at,
             answered_by=self.answered_by,
             text=self.text,
+            written_by=written_by(self.written_by, "text"),
             number=self.number,
             document_ids=self.document_ids,
         )

@@ -8,6 +8,7 @@ from typing import Any, Literal
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.case import TimelineEntry
 from services.cases.contract.types.enums import Status
 from services.cases.model.base import Base
@@ -33,6 +34,8 @@ class CaseHistory(Base):
     internal: Mapped[bool]
     """Whether the entry's facts are for staff only; firms see just its `label`."""
     facts: Mapped[dict[str, Any]]
+    written_by: Mapped[str] = mapped_column(default="", server_default="")
+    """The firm that wrote the facts `reason` and `text`; empty for staff, or if unknown."""
 
     @property
     def is_applicants(self) -> bool:
@@ -54,6 +57,7 @@ class CaseHistory(Base):
             by="" if self.by_audience == "system" else self.by_name,
             by_firm=self.by_audience == "contractor",
             facts=facts,
+            written_by=written_by(self.written_by, *(x for x in ("reason", "text") if x in facts)),
         )
 
 

@@ -10,6 +10,7 @@ from sqlalchemy import ForeignKey, ForeignKeyConstraint, Index, Text, UniqueCons
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types import deficiencies
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.enums import DeficiencyReason, Severity
 from services.cases.model.base import Base, Json
 
@@ -90,6 +91,8 @@ class LetterItem(Base):
     mark: Mapped[deficiencies.PageMark | None] = mapped_column(Json(deficiencies.PageMark))
     state: Mapped[Literal["open", "answered", "accepted", "cancelled"]] = mapped_column(Text)
     answer: Mapped[str] = mapped_column(default="")
+    written_by: Mapped[str] = mapped_column(default="", server_default="")
+    """The firm that answered; empty for staff, or if unknown."""
     value: Mapped[Any] = mapped_column(Json(Any), nullable=True)
     document_ids: Mapped[list[Any]]
     answered_at: Mapped[datetime | None]
@@ -106,6 +109,7 @@ class LetterItem(Base):
             mark=self.mark,
             state=self.state,
             answer=self.answer,
+            written_by=written_by(self.written_by, "answer", "value"),
             value=self.value,
             document_ids=self.document_ids,
             answered_at=self.answered_at,
@@ -132,6 +136,8 @@ class Submission(Base):
     at: Mapped[datetime]
     by_id: Mapped[str]
     by_name: Mapped[str]
+    written_by: Mapped[str] = mapped_column(default="", server_default="")
+    """The firm that sent it; empty for staff, or if unknown."""
     letter: Mapped[int | None]
     items: Mapped[list[Any]]
     """Numbers of the deficiency items that this submission answers."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Literal
+from typing import Any, Literal
 
 from sqlalchemy import (
     Double,
@@ -103,6 +103,8 @@ class WorkOrder(Base):
     ends_at: Mapped[datetime | None]
     earliest: Mapped[date | None]
     details: Mapped[OrderDetails] = mapped_column(Json(OrderDetails))
+    written_by: Mapped[dict[str, Any]] = mapped_column(default=dict, server_default="{}")
+    """The firm that wrote each of the details' `texts`."""
     radius_metres: Mapped[int | None]
     """How far from the property a shut-off reaches, if the firm has stated it."""
     outage_ids: Mapped[list[str]] = mapped_column(JSONB, default=list, server_default="[]")

@@ -31,6 +31,7 @@ from services.cases.contract.order_errors import (
     NoWorkThatDay,
     OrderNotFound,
 )
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.enums import OrderStatus
 from services.cases.contract.types.orders import FOR_WORK, OrderEntry, OrderView
 from services.cases.contract.types.parties import FirmRef, PersonRef
@@ -121,6 +122,7 @@ class LockedOrder(VisibleOrder):
             crew="",
             earliest=None,
             details=request.details,
+            written_by=written_by(actor.firm_id, *request.details.texts),
             radius_metres=None,
             wasted_trips=0,
             turn_on_changes=0,
@@ -381,6 +383,7 @@ class LockedOrder(VisibleOrder):
             by=work.actor.name,
             by_firm=work.actor.audience == "contractor",
             reason=reason,
+            written_by=written_by(work.actor.firm_id if reason else "", "reason"),
             window=self.shown_window,
         )
         row.log = [*row.log, entry]

@@ -11,6 +11,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.contract.events.orders import OrderPlaced, OrderPlanned, OrderProgressed
 from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.order_errors import NoWorkThatDay, OrderTooLate, WindowTaken
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.enums import OrderStatus
 from services.cases.contract.types.orders import OrderDetails, WantedTime
 from services.cases.domain.deadlines import local_day
@@ -135,11 +136,12 @@ def place_urgent_turn_on(
 ) -> LockedOrder:
     """Add an accepted turn-on for the shut-off's firm; the caller publishes the event."""
     work, details = case.work, details or OrderDetails()
+    author = "" if details.on_site else shut_off.written_by.get("on_site", "")
     details = details.model_copy(update={"on_site": details.on_site or shut_off.details.on_site})
     request = PlaceOrder(case_id=case.row.id, kind="turn_on", urgent=True, details=details)
     number = order_rules.next_number(order_rules.lock(work.session, shut_off.utility), work.now)
     order = LockedOrder.place(case, request, number, for_firm=shut_off.firm)
-    order.row.outage_ids = [shut_off.id]
+    order.row.outage_ids, order.row.written_by = [shut_off.id], written_by(author, "on_site")
     case.note("order_work", order.facts())
     case.update_turn()
     return order

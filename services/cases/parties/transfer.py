@@ -88,6 +88,11 @@ def _list_withheld_items(case: LockedCase) -> list[int]:
     return [x.number for x in items if x.state == "open" and withheld.hides_text(x.text)]
 
 
+def _author(case: LockedCase, firm: FirmRef) -> str:
+    """When the applicant consents to a takeover, the reason is that of the firm that asked."""
+    return firm.firm_id if case.by_firm else ""
+
+
 def _hand_over(
     case: LockedCase, firm: FirmRef, facts: dict[str, Any], *, former_pays: bool = False
 ) -> None:
@@ -103,7 +108,11 @@ def _hand_over(
         case.note("attach_firm", {"to": firm.name, **facts})
         row.first_applicant = row.addressee
     else:
-        case.note("transfer", {"from": previous.name, "to": firm.name, **facts})
+        case.note(
+            "transfer",
+            {"from": previous.name, "to": firm.name, **facts},
+            author=_author(case, firm),
+        )
     reader = Actor(
         audience="contractor",
         firm_id=row.firm_id,
@@ -158,5 +167,5 @@ def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> No
         continues=row.id,
     )
     facts = {"to": firm.name, "reason": reason, "case_id": draft.row.id}
-    case.note("ask_for_new_application", facts)
+    case.note("ask_for_new_application", facts, author=_author(case, firm))
     case.emit(NewApplicationNeeded, taken_by=firm, new_case_id=draft.row.id, reason=reason)

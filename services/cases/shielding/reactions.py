@@ -49,6 +49,7 @@ def on_text_withheld(event: TextWithheld, work: Work) -> None:
         passages=passages,
         phrases=frozenset((*event.phrases, *event.related_phrases)),
         applicant_id=row.firm.firm_id,
+        typed=submissions.typed_answers(row, submissions.list_versions(work.session, row.id)),
         client_sources={x: x in event.sources for x, details in persons.items() if details},
         unpublished_phrases=frozenset(
             (*event.unpublished_phrases, *event.unpublished_related_phrases)

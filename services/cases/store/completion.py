@@ -83,7 +83,13 @@ def get_or_add(session: Session, case_id: str, item: str) -> DeliveredItem:
     row = session.get(DeliveredItem, (case_id, item))
     if row is None:
         row = DeliveredItem(
-            case_id=case_id, item=item, status="missing", text="", document_ids=[], taken=[]
+            case_id=case_id,
+            item=item,
+            status="missing",
+            text="",
+            written_by={},
+            document_ids=[],
+            taken=[],
         )
         session.add(row)
     return row

@@ -10,6 +10,7 @@ from datetime import datetime
 
 from sqlalchemy import BindParameter, ColumnElement, Select, and_, exists, func, or_, select
 
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.firm_requests import (
     FirmRequestView,
     RequestOutcome,
@@ -94,6 +95,12 @@ def unanswered_outcome(request: FirmRequest, now: datetime) -> RequestOutcome:
     return "expired" if request.kind == "takeover" or request.expires_at <= now else "obsolete"
 
 
+def _authors(request: FirmRequest) -> dict[str, str]:
+    """The applicant answers a takeover, and staff a request for more time."""
+    answering = request.applicant_id if request.kind == "takeover" else ""
+    return written_by(request.firm_id, "reason") | written_by(answering, "answer")
+
+
 def view(work: Work, request: FirmRequest, case: Case, *, waiting: bool) -> FirmRequestView:
     """Build the view, hiding the case from a firm that has only asked to take it over."""
     actor = work.actor
@@ -115,5 +122,6 @@ def view(work: Work, request: FirmRequest, case: Case, *, waiting: bool) -> Firm
         expires_at=request.expires_at,
         answer=request.answer,
         settled_at=request.settled_at,
+        written_by=_authors(request),
     )
     return shown_to(actor, case.withheld, whole)

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from sqlalchemy.orm.attributes import set_committed_value
 
 from services.cases.domain.internal_answers import without_internal
+from services.cases.domain.withheld import answer_key
 from services.cases.model import Case, Submission
 from services.chassis.db.work import Work
 
@@ -41,6 +42,7 @@ def add(
         at=work.now,
         by_id=work.actor.user_id,
         by_name=work.actor.name,
+        written_by=work.actor.firm_id,
         letter=letter,
         items=list(items),
         text=text,
@@ -48,8 +50,25 @@ def add(
         beside=list(beside),
         corrects=corrects,
     )
+    if case.withheld:
+        typed = typed_answers(case, [*list_versions(work.session, case.id), sent])
+        case.withheld = case.withheld.model_copy(update={"typed": typed})
     work.append(sent)
     return sent
+
+
+def typed_answers(case: Case, versions: Sequence[Submission]) -> frozenset[str]:
+    """Return `Withheld.typed`. The author of a form that began with copied answers is unknown."""
+    origin = case.origin
+    is_prefilled = case.continues or origin.copy_of or origin.reference or origin.is_after_the_work
+    earlier = [{}, *(each.form for each in versions)]
+    return frozenset(
+        answer_key(sent.written_by, name, value)
+        for sent, before in zip(versions, earlier, strict=False)
+        if sent.written_by and not (is_prefilled and sent.version == 1)
+        for name, value in sent.form.items()
+        if value != before.get(name)
+    )
 
 
 def list_versions(session: Session, case_id: str) -> Sequence[Submission]:

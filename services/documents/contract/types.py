@@ -114,7 +114,7 @@ class ShieldingView(Shield):
     in_force: bool = True
     """False until the case's pages, its related cases and waiting mail hide what they must."""
     applicant_only: bool = False
-    """Whether, with the scope `public`, the document is also hidden from the other firms."""
+    """Whether, with the scope `public`, only one firm sees it: the sender, or the applicant."""
     restriction: str
     ends_at: datetime | None
     shielded_at: datetime

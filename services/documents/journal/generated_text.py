@@ -64,6 +64,13 @@ class GeneratedText:
             return [item["label"]["nb"] for item in self.content["summary"]["items"]]
         return [] if self.letter == "receipt" else list(self._written_texts())
 
+    @property
+    def not_by_sender(self) -> dict[str, Any]:
+        """The content without what the sending firm is known to have typed."""
+        if "written_by" not in self.content:
+            return self.content
+        return self.content | {"body": [label for label, _ in self._blocks("rows")]}
+
     @cached_property
     def phrases(self) -> frozenset[str]:
         """The fingerprints by which a quotation of this document is recognised."""

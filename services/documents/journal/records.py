@@ -41,14 +41,14 @@ def add_records(
         ):
             continue
         composed = compose(record, event, case.language, utility, case.letterhead)
-        document_id = new_id()
+        document_id, sender = new_id(), record.written_by or record.firm_id or event.firm.firm_id
         is_new = records.add(
             work.session,
             id=document_id,
             utility=case.utility,
             case_id=case.case_id,
             journal_type="X" if record.internal else "I" if record.incoming else "U",
-            firm_id=(record.firm_id or event.firm.firm_id) if record.incoming else None,
+            firm_id=sender if record.incoming else None,
             filename=composed.filename,
             title=composed.title,
             dated_on=record.received_on or record.at.astimezone(OSLO).date(),

@@ -123,6 +123,8 @@ def compose(
         "page": texts("common.page"),
         "of": texts("common.of"),
     }
+    if record.incoming and record.written_by:
+        sheet["written_by"] = record.written_by
     if is_letter(record, case) or _is_formal(record):
         sheet |= _as_letter(record, case, texts, utility) | letterhead_fields(letterhead)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()

@@ -63,7 +63,7 @@ class Shielding(Base):
     the letter reveals an entry that is hidden from them.
     """
     applicant_only: Mapped[bool] = mapped_column(default=False, server_default="false")
-    """Whether, with the scope `public`, the document is also hidden from the other firms."""
+    """Whether, with the scope `public`, only one firm sees it: the sender, or the applicant."""
     protects: Mapped[list[str]] = mapped_column(JSONB, server_default="[]")
     """The names and contact details that staff have added. Emptied when the shielding ends."""
     in_force: Mapped[bool] = mapped_column(server_default="true")

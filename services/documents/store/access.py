@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, exists, false, or_
+from sqlalchemy import ColumnElement, and_, case, exists, false, func, or_
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from services.cases.contract.readers import DOCUMENT_READERS, FIRM_READERS
@@ -33,6 +33,7 @@ Their reference number is stored as both the case id and the case number.
 _IS_ISSUE = and_(_IS_REPORT, CaseAccess.case_id.startswith(ISSUE))
 _PERSONAL_FORMS = ("message", "supplement", "appeal")
 """The values of `answers` for the forms that one user writes and sends."""
+_SENDER = case((Document.journal_type == "I", Document.firm_id))
 _MAIN = aliased(CaseAccess, name="main_case")
 
 
@@ -86,7 +87,7 @@ def readable_by(actor: Actor) -> ColumnElement[bool]:
         seen = and_(
             seen | _is_shared_with(actor),
             shown_to_firms(),
-            shown_to_parties() | (CaseAccess.firm_id == actor.firm_id),
+            shown_to_parties() | (func.coalesce(_SENDER, CaseAccess.firm_id) == actor.firm_id),
         )
     sent = and_(Document.sent_at.is_not(None), Document.removed_at.is_(None))
     return or_(and_(sent, seen), and_(visible_to(actor), is_unsent_of(actor)))
@@ -139,7 +140,7 @@ def shown_to_firms() -> ColumnElement[bool]:
 
 
 def shown_to_parties() -> ColumnElement[bool]:
-    """Filter out the documents that, among firms, only the applicant may see."""
+    """Filter out the documents that only one firm may see: their sender, or else the applicant."""
     active = Shielding.document_id == Document.id, Shielding.lifted_at.is_(None)
     return ~exists().where(*active, Shielding.applicant_only)
 

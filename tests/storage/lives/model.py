@@ -119,6 +119,11 @@ class Model:
         sources = [text, *(x for x in names if x.number < text.number)]
         return any(self.shielded.get(each.entry) == "party" for each in sources)
 
+    def is_own_correction(self, firm, text):
+        """A firm reads a name that it typed, unless the entry that has it is shielded."""
+        is_own = text.kind == "owner_name" and FIRM_OF.get(text.author) == firm
+        return is_own and self.shielded.get(text.entry) != "party"
+
     def found_in(self, content):
         return {self.texts[int(number)] for number in MARKER.findall(content)}
 
@@ -137,6 +142,7 @@ class Model:
         standing, firm = self.standing(reader), FIRM_OF.get(reader)
         is_own = FIRM_OF.get(text.author) == firm
         is_own_reference = is_own and text.kind == "own_reference"
+        is_retained = is_own_reference or self.is_own_correction(firm, text)
         reasons = {
             "disposed": self.is_disposed,
             "no access": standing in ("public", "outsider", "locked out"),
@@ -144,7 +150,7 @@ class Model:
             "internal": firm and text.kind in INTERNAL,
             "later": standing == "former" and not is_own and text.number > self.former[firm],
             "foreign": firm and text.kind == "own_reference" and not is_own_reference,
-            "shielded": firm and self.is_hidden_from_firms(text) and not is_own_reference,
+            "shielded": firm and self.is_hidden_from_firms(text) and not is_retained,
         }
         return next((reason for reason, holds in reasons.items() if holds), None)
 

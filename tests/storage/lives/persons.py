@@ -137,6 +137,7 @@ class Persons:
         self._checked = state
         assert not protected & model.found_in(mail_about(life.town, case_ids)), "a name in a mail"
         for who in firms:
+            hidden = {x for x in protected if not model.is_own_correction(who, x)}
             for where, text in read_cases(life.town, who, case_ids).items():
                 is_applicants = where == "decision" and who in ("a", model.applicant)
-                assert is_applicants or not protected & model.found_in(text), f"{who}: {where}"
+                assert is_applicants or not hidden & model.found_in(text), f"{who}: {where}"

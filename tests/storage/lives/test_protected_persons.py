@@ -230,8 +230,9 @@ def test_the_client_stays_protected_under_a_corrected_name(life, is_corrected_fi
     steps = [lambda: life.shield(entry), lambda: life.correct("owner_name", is_short=True)]
     for step in reversed(steps) if is_corrected_first else steps:
         step()
-    for firm in "ab":
-        assert places(life, firm, str(life.last("owner_name")), life.case) == set()
+    corrected = str(life.last("owner_name"))
+    assert places(life, "b", corrected, life.case) == set()
+    assert life.call("a", GetCase(**life.on)).values["owner_name"] == corrected  # as it typed it
     life.lift(entry)
     assert places(life, "b", str(life.last("owner_name")), life.case)
 

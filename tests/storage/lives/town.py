@@ -285,14 +285,14 @@ class Town:
         self.settle()
         return case
 
-    def upload(self, filename, kind="ANNET", case_id=None, content=None):
+    def upload(self, filename, kind="ANNET", case_id=None, content=None, who="a"):
         pdf = content or pdf_tall_report(1)
         start = StartUpload(
             case_id=case_id or self.case_id, filename=filename, size=len(pdf), kind=kind
         )
-        upload_id = self.call("a", start).upload_id
+        upload_id = self.call(who, start).upload_id
         objects().put(part_key(upload_id, 1), [pdf], len(pdf))
-        document_id = self.call("a", CompleteUpload(upload_id=upload_id)).document_id
+        document_id = self.call(who, CompleteUpload(upload_id=upload_id)).document_id
         if content is None:
             self.portal.work(inspect_next_file)
         return document_id

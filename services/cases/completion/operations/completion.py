@@ -36,6 +36,7 @@ from services.cases.contract.operations.completion import (
     TakeBackFile,
 )
 from services.cases.contract.types.as_built import SURVEY_KIND
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.completion import (
     Checklist,
@@ -143,7 +144,10 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     row.taken = [each for each in row.taken if each.document_id in kept] + [
         each for each in request.taken if each.document_id in added
     ]
-    row.text = request.text if replaces else _with_note(row.text, request.text)
+    if replaces:
+        row.text, row.written_by = "", {}
+    shown = "" if replaces else shown_to(work.actor, case.row.withheld, item).text
+    _add_note(row, request.text, work.actor.firm_id, shown)
     if item.status == "returned":
         row.checked_by = None
     row.status, row.reason = "delivered", ""
@@ -163,14 +167,20 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
         replaced=replaced,
         anew=looked_at and case.row.work_status in TO_BE_BUILT,
     )
-    return case.after_approval.checklist()
+    return shown_to(work.actor, case.row.withheld, case.after_approval.checklist())
 
 
-def _with_note(text: str, note: str) -> str:
-    """Append a note unless the text has it. Its author may be offline, and not know the text."""
-    if not note or f"\n\n{note}\n\n" in f"\n\n{text}\n\n":
-        return text
-    return f"{text}\n\n{note}" if text else note
+def _add_note(row: DeliveredItem, note: str, firm_id: str, shown: str) -> None:
+    """Append a note unless the text has it. Its author may be offline, and not know the text.
+
+    It is compared with the text as `shown` to the author, who could otherwise test a guess.
+    """
+    if not note or f"\n\n{note}\n\n" in f"\n\n{shown}\n\n":
+        return
+    earlier = row.text.split("\n\n") if row.text else []
+    added = [str(at) for at, _ in enumerate(note.split("\n\n"), len(earlier))]
+    row.text = "\n\n".join([*earlier, note])
+    row.written_by = row.written_by | written_by(firm_id, *added)
 
 
 def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
@@ -189,7 +199,7 @@ def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
     completion.remove_file(work.session, case.row.id, request.document_id)
     case.note("take_back_file", {"label": item.label})
     case.emit(FileTakenBack, item=item.item, document_id=request.document_id)
-    return case.after_approval.checklist()
+    return shown_to(work.actor, case.row.withheld, case.after_approval.checklist())
 
 
 def check_item(request: CheckItem, work: Work) -> Checklist:

@@ -33,7 +33,7 @@ def answer_duty(request: AnswerDuty, work: Work) -> CaseView:
     duty.answered_at, duty.remind_at = work.now, None
     duty.answered_by = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     duty.text, duty.number = request.text, request.number
-    duty.document_ids = request.document_ids
+    duty.document_ids, duty.written_by = request.document_ids, work.actor.firm_id
     following = obligations.repeat(case, duty)
     case.emit(
         DutyAnswered,

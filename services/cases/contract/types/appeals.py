@@ -6,13 +6,13 @@ from datetime import date, datetime
 
 from pydantic import Field
 
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.enums import AppealState, AppealStep, Status, Texts
 from services.cases.contract.types.parties import PersonRef
 from services.cases.contract.types.registration import Appellant
-from services.chassis.messages import Message
 
 
-class AppealView(Message):
+class AppealView(Authored):
     """An appeal and its progress; `state` retains its last value once the appeal is settled."""
 
     text: str

@@ -11,6 +11,7 @@ from services.cases.contract.types.absences import AbsenceView
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.approvals import Approval, Meaning
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.completion import Checklist
 from services.cases.contract.types.decisions import DecisionView, DeemedGrant, ProposalView
@@ -303,7 +304,7 @@ class CaseView(CaseRow):
     sequence: int
 
 
-class TimelineEntry(Message):
+class TimelineEntry(Authored):
     """One entry in a case's timeline."""
 
     at: datetime

@@ -8,6 +8,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import ItemStatus, OrderKind, Texts
 from services.cases.contract.types.objections import ObjectionKind
@@ -93,7 +94,7 @@ class TakenAt(Taken):
     document_id: str = Field(max_length=100)
 
 
-class ChecklistItem(Message):
+class ChecklistItem(Authored):
     """A documentation item or decision condition in a case's checklist, with its status."""
 
     item: str

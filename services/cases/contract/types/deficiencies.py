@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.enums import DeficiencyReason, Severity, Texts
 from services.cases.contract.types.parties import (
     ApplicantView,
@@ -51,7 +52,7 @@ class MissingItem(Message):
     """Position on a drawing that the item refers to."""
 
 
-class ItemView(MissingItem):
+class ItemView(MissingItem, Authored):
     """A deficiency item with the firm's answer."""
 
     text: str = Field(min_length=3, max_length=2000)  # as stored, not normalised again
@@ -125,7 +126,7 @@ class FileChange(Message):
     change: Literal["added", "removed"]
 
 
-class SubmissionView(Message):
+class SubmissionView(Authored):
     """One submitted version of a case, with its changes from the previous version."""
 
     version: int

@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import (
     ApplicantView,
@@ -51,7 +52,7 @@ class DutyTerms(Message):
     """Form answers for which the obligation applies, in the format of `FieldView.shown_when`."""
 
 
-class DutyView(Message):
+class DutyView(Authored):
     """An open or fulfilled permit obligation of a case."""
 
     duty_id: str

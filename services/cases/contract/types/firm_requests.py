@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.parties import (
     ApplicantView,
     FirmRef,
@@ -32,7 +33,7 @@ class TimeLimit(Message):
     """The latest day that can be requested or granted."""
 
 
-class FirmRequestView(Message):
+class FirmRequestView(Authored):
     """A request for more time, or to take over a case."""
 
     firm_request_id: str

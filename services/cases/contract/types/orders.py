@@ -9,6 +9,7 @@ from pydantic import ConfigDict, Field, model_validator
 from pydantic_core import PydanticCustomError
 
 from services.cases.contract.types.actions import ActionView
+from services.cases.contract.types.authors import Authored
 from services.cases.contract.types.enums import OrderKind, OrderStatus, Texts
 from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
@@ -116,12 +117,18 @@ class OrderDetails(Message):
     affected: Affected | None = None
 
     @property
+    def texts(self) -> dict[str, str]:
+        """The free text, by field."""
+        texts = {name: getattr(self, name) for name in ("description", "dimension", "on_site")}
+        return texts | {"who": self.affected.who if self.affected else ""}
+
+    @property
     def is_told_by_firm(self) -> bool:
         """Whether customers lose water and the firm is responsible for notifying them."""
         return self.affected is not None and self.affected.told_by == "firm"
 
 
-class OrderEntry(Message):
+class OrderEntry(Authored):
     """An entry in a work order's history."""
 
     at: datetime
@@ -137,7 +144,7 @@ class OrderEntry(Message):
     """
 
 
-class OrderView(Message):
+class OrderView(Authored):
     """A work order with its available actions and history."""
 
     order_id: str

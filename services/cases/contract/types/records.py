@@ -97,6 +97,8 @@ class CaseRecord(Message):
     """A key that is unique within the case, such as `message:<id>`."""
     subject: RecordSubject
     incoming: bool
+    written_by: str = ""
+    """The id of the firm that typed the text and the rows' values, if one is known to have."""
     at: datetime
     received_on: date | None = None
     """The day of receipt, if `by` is the member of staff who registered it at the time `at`."""

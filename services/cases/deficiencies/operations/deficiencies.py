@@ -30,6 +30,7 @@ from services.cases.contract.operations.deficiencies import (
     RequestInformation,
     SendLetter,
 )
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import (
     ClosingOutcome,
@@ -264,6 +265,7 @@ def _submission_view(
         letter=version.letter,
         items=version.items,
         text=version.text,
+        written_by=written_by(version.written_by, "text"),
         changes=[
             FieldChange(field=name, step=case_type.definition.step_of(name), before=old, after=new)
             for name, old, new in changed

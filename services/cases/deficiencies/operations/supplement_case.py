@@ -151,6 +151,8 @@ def _answer_letter(
             raise UnknownItem(errors=[_error(position, "item_id", "unknown_item")])
         if not answer.text and not answer.document_ids and answer.value is None:
             raise EmptyAnswer(errors=[_error(position, "text", "required")], item_id=item.id)
+        if item.written_by != case.actor.firm_id:  # an answer and its value have one author
+            item.value, item.written_by = None, case.actor.firm_id
         item.answer, item.document_ids = answer.text, list(answer.document_ids)
         item.state, item.answered_at = "answered", case.work.now
         before = {*case.type.attachments(form), item.target} - {"", *case.type.fields}

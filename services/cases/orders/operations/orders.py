@@ -24,6 +24,7 @@ from services.cases.contract.order_errors import (
     KindNotOffered,
     PlansChanged,
 )
+from services.cases.contract.types.authors import written_by
 from services.cases.contract.types.fees import WASTED_TRIP
 from services.cases.contract.types.orders import (
     OrderDays,
@@ -33,7 +34,7 @@ from services.cases.contract.types.orders import (
     OrderView,
 )
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.withheld import restore_withheld
+from services.cases.domain.withheld import is_sent_back, restore_withheld
 from services.cases.fees import charges
 from services.cases.fees.rules import order_item
 from services.cases.model import Case
@@ -190,8 +191,10 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
     order = LockedOrder.load(work, request.order_id)
     order.ensure_open("change")
     book, turn_on = order.open_book(), TurnOn(order)
-    given = request.over(details=order.row.details).details
-    details = restore_withheld(given or order.row.details, order.row.details)
+    shown = order.view().details
+    given = request.over(details=shown).details or shown
+    details = restore_withheld(given, shown, order.row.details)
+    typed = [name for name, x in given.texts.items() if not is_sent_back(x, shown.texts[name])]
     _ensure_answered(book.rule, details)
     order.book(book.take_for_firm(request.wanted))
     if request.turn_on:
@@ -200,6 +203,7 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
         turn_on.move()
     order.ensure_water_in_order()
     order.row.details, order.row.urgent = details, False
+    order.row.written_by = order.row.written_by | written_by(work.actor.firm_id, *typed)
     order.apply("change")
     turn_on.apply("change")
     order.emit(OrderPlaced, changed=True, zone_email=order.zone_email)

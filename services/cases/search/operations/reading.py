@@ -82,7 +82,8 @@ def _matched_answers(
     for form in answers.list_forms(work.session, tuple(case_ids), q):
         case_type = case_types.get(work.session, form.type, form.type_version)
         values = without_reference(case_type.roles, form.values) if shared else form.values
-        values = withheld_from(work.actor, form.withheld).form(values)
+        withheld = withheld_from(work.actor, form.withheld)
+        values = {} if withheld.names else withheld.form(values)  # an excerpt has no author
         texts = list(case_type.text_answers(values))
         by_phone = match_answers(texts, phone, []) if phone else []
         matched[form.case_id] = by_phone or match_answers(texts, q, form.stems)

@@ -92,7 +92,8 @@ def _reveals(row: Document, text: GeneratedText, protected: Protected) -> bool:
 def cause_of(session: Session, row: Document, protection: persons.Protection) -> Cause:
     """Return what a document needs if it reveals the protection's person or text.
 
-    The applicant retains a quotation, and what it sent other than a correction of the form.
+    A firm retains an entry in which only its own text has the name. The applicant also retains a
+    quotation, and the rest of what it sent, except answers.
     """
     shielding, text = (
         protection.shielding,
@@ -100,9 +101,19 @@ def cause_of(session: Session, row: Document, protection: persons.Protection) ->
     )
     is_quotation = not _names_person(row, text, protection.protected)
     is_sent = row.direction == "incoming" and row.record != "answer"
-    is_own = (is_sent or is_quotation) and _is_applicants(session, row)
+    is_own = _is_named_by_sender_alone(row, text, protection.protected) or (
+        (is_sent or is_quotation) and _is_applicants(session, row)
+    )
     reach = _reach(shielding.own_scope, row, is_own_quotation=is_own)
     return Cause(shielding.terms(), reach, True)
+
+
+def _is_named_by_sender_alone(row: Document, text: GeneratedText, protected: Protected) -> bool:
+    names = protected.names | protected.correspondents
+    is_firms = row.direction == "incoming" and bool(row.firm_id)
+    return is_firms and not (
+        mentions(text.not_by_sender, names) or _quotes_related(text, protected)
+    )
 
 
 def _is_applicants(session: Session, row: Document) -> bool:

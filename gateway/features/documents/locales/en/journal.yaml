@@ -55,8 +55,8 @@ journal:
   not_in_force_words: The restriction is saved, but is not in force yet. The document is blocked, but text and names may still be shown on the case page, in related cases and in e-mail. You will get an e-mail when it is in force.
   shielded_public: Not public
   kept_public: Hidden from the public
-  applicant_only: For the applicant only
-  kept_others: Hidden from the public and from firms other than the applicant
+  applicant_only: For one firm only
+  kept_others: Hidden from the public and from firms other than its sender or recipient
   redacted_copy: 'Redacted version:'
   letters: Documents that repeat its content or file name
   letters_help: Those you select are restricted too, until the restriction is lifted. The applicant keeps the decision, and letters and messages that only quote.

@@ -55,8 +55,8 @@ journal:
   not_in_force_words: Skjermingen er lagret, men gjelder ikke ennå. Dokumentet er sperret, men tekst og navn kan fortsatt vises på sakssiden, i saker som hører til, og i e-post. Du får e-post når den gjelder.
   shielded_public: Unntatt offentlighet
   kept_public: Skjermet for offentligheten
-  applicant_only: Bare for søkeren
-  kept_others: Skjermet for offentligheten og andre foretak enn søkeren
+  applicant_only: Bare for ett foretak
+  kept_others: Skjermet for offentligheten og andre foretak enn avsenderen eller mottakeren
   redacted_copy: 'Sladdet utgave:'
   letters: Dokumenter som gjengir innholdet eller filnavnet
   letters_help: De du krysser av for, skjermes også, fram til skjermingen oppheves. Søkeren beholder vedtaket, og brev og beskjeder som bare siterer.

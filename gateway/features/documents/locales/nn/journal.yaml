@@ -55,8 +55,8 @@ journal:
   not_in_force_words: Skjerminga er lagra, men gjeld ikkje enno. Dokumentet er sperra, men tekst og namn kan framleis visast på sakssida, i saker som høyrer til, og i e-post. Du får e-post når ho gjeld.
   shielded_public: Unnateke offentlegheit
   kept_public: Skjerma for offentlegheita
-  applicant_only: Berre for søkjaren
-  kept_others: Skjerma for offentlegheita og andre føretak enn søkjaren
+  applicant_only: Berre for eitt føretak
+  kept_others: Skjerma for offentlegheita og andre føretak enn avsendaren eller mottakaren
   redacted_copy: 'Sladda utgåve:'
   letters: Dokument som gjev att innhaldet eller filnamnet
   letters_help: Dei du kryssar av for, blir òg skjerma, fram til skjerminga blir oppheva. Søkjaren får behalde vedtaket, og brev og beskjedar som berre siterer.

@@ -21,7 +21,7 @@ from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import escalations, incidents
 from services.notify.on_call.rules.escalation import CRITICAL
 from services.notify.on_call.store import escalation, roster
 
@@ -39,7 +39,7 @@ def begin(work: Work, utility: str, due: datetime) -> bool:
     reference = test_reference_for(f"{utility}:{due.isoformat()}")
     known = contacts.find_utility(work.session, utility)
     has_started = work.session.get(Incident, reference) is not None
-    if known is None or has_started or incidents.is_one_open(work.session, utility):
+    if known is None or has_started or escalations.is_one_open(work.session, utility):
         return False
     phones = _phones(work, utility)
     if not phones:

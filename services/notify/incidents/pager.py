@@ -26,7 +26,7 @@ from services.notify.delivery.rules.call_limits import (
 from services.notify.delivery.store import phone_use
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import escalations, incidents
 from services.notify.incidents.store.calls import ringing_calls
 from services.notify.incidents.texts import gathered_values, page_values
 from services.notify.on_call.rules.escalation import (
@@ -176,7 +176,7 @@ def _call(work: Work, phone: str, due: Sequence[Incident], rounds: Rounds) -> li
         if ring.phone == phone
     }
     known = [each.reference for each in due]
-    joined = incidents.join_call(work.session, lead, known, waits, work.now)
+    joined = escalations.join_call(work.session, lead, known, waits, work.now)
     values, more = _values(lead), len(due) - 1 + joined
     new = [_delivery(work, phone, lead, "call", {**values, "more": str(more)})]
     needs_sms = [each for each in due if each.texted_steps <= each.rung_steps]
@@ -203,7 +203,7 @@ def page_accepted(work: Work, row: Delivery) -> None:
     if row.subject is None:
         return
     by_call = row.channel == "call"
-    if paged := incidents.note_paged(work.session, row.subject, work.now, by_call=by_call):
+    if paged := escalations.note_paged(work.session, row.subject, work.now, by_call=by_call):
         first, *also = paged
         event = PageAccepted(reference=first, channel=row.channel, at=work.now, also=also)
         work.emit(event, utility=row.utility)
@@ -216,16 +216,16 @@ def page_failed(work: Work, row: Delivery) -> None:
     """
     if row.subject is not None:
         text_of = row.created_at if row.channel == "sms" else None
-        incidents.escalate_early(work.session, row.subject, work.now, text_of=text_of)
+        escalations.escalate_early(work.session, row.subject, work.now, text_of=text_of)
 
 
 def call_ended(work: Work, row: Delivery) -> None:
     """Escalate critical incidents early when a call ends without an acknowledgement."""
     if row.channel != "call" or row.subject is None:
         return
-    if not incidents.is_taken_by(work.session, row.subject, row.recipient, row.created_at):
+    if not escalations.is_taken_by(work.session, row.subject, row.recipient, row.created_at):
         at = work.now + AFTER_A_CALL
-        incidents.escalate_early(work.session, row.subject, at, only_critical=True)
+        escalations.escalate_early(work.session, row.subject, at, only_critical=True)
 
 
 def note_answered(work: Work, reference: str, phone: str) -> None:
@@ -250,7 +250,7 @@ def cancel_calls(work: Work, references: Collection[str]) -> None:
 
 def is_wanted(work: Work, row: Delivery) -> bool:
     """Return False once all of a page's incidents are acknowledged; True for any other delivery."""
-    return row.subject is None or incidents.waits_for(work.session, row.subject, row.recipient)
+    return row.subject is None or escalations.waits_for(work.session, row.subject, row.recipient)
 
 
 def _values(incident: Incident) -> dict[str, str]:

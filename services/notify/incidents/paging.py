@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.incidents import colleagues, pager
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import escalations
 
 
 class IncidentPaging:
@@ -23,7 +23,7 @@ class IncidentPaging:
         """Mark an incident in practice mode as paged, without publishing an event."""
         if delivery.subject is not None:
             by_call = delivery.channel == "call"
-            incidents.note_paged(work.session, delivery.subject, work.now, by_call=by_call)
+            escalations.note_paged(work.session, delivery.subject, work.now, by_call=by_call)
 
     def failed(self, work: Work, delivery: Delivery) -> None:
         """Escalate immediately, and report a failed handover call to the officer who asked."""

@@ -12,7 +12,7 @@ from services.notify.delivery.enqueue import send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.incidents.rules.reporter_texts import LIMIT_WINDOW, MAX_PER_UTILITY, may_text
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import texted_reporters
 from services.notify.incidents.texts import written_phone
 
 RECEIVED, TAKEN, CLOSED = "report_received", "report_taken", "report_closed"
@@ -26,7 +26,7 @@ def queue_status_link(work: Work, report: EmergencyReport, secret: str) -> None:
     utility = contacts.find_utility(work.session, report.utility)
     if utility is None or report.reported_at <= work.now - LIMIT_WINDOW:
         return
-    incidents.lock_status_links(work.session, report.utility)
+    texted_reporters.lock_status_links(work.session, report.utility)
     sent = _sent_last_hour(work, report.utility)
     if may_text(report, sent[RECEIVED], others=len(sent[TAKEN] + sent[CLOSED])):
         link = links.contractor(f"/akutt/{report.reference}/{{token}}")
@@ -44,7 +44,7 @@ def notify_reporters(
     sent = _sent_last_hour(work, utility)
     others = sum(len(each) for kind, each in sent.items() if kind != message)
     new: list[NewDelivery] = []
-    for incident in incidents.unbatched(work.session, references, MAX_PER_UTILITY):
+    for incident in texted_reporters.unbatched(work.session, references, MAX_PER_UTILITY):
         report = EmergencyReport.model_validate(incident.report)
         if may_text(report, sent[message], others):
             sent[message].append((report.reporter.phone, report.source))
@@ -55,9 +55,9 @@ def notify_reporters(
 def _sent_last_hour(work: Work, utility: str) -> dict[str, list[tuple[str, str]]]:
     since = work.now - LIMIT_WINDOW
     return {
-        RECEIVED: incidents.linked_reporters(work.session, utility, f"{RECEIVED}:", since),
-        TAKEN: incidents.notified_reporters(work.session, utility, f"{TAKEN}:", since),
-        CLOSED: incidents.notified_reporters(work.session, utility, f"{CLOSED}:", since),
+        RECEIVED: texted_reporters.linked_reporters(work.session, utility, f"{RECEIVED}:", since),
+        TAKEN: texted_reporters.notified_reporters(work.session, utility, f"{TAKEN}:", since),
+        CLOSED: texted_reporters.notified_reporters(work.session, utility, f"{CLOSED}:", since),
     }
 
 

@@ -9,7 +9,7 @@ from services.notify.contract.references import is_test
 from services.notify.directory.store import uses
 from services.notify.incidents import drills, handover
 from services.notify.incidents.pager import page
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import escalations, incidents
 from services.notify.settings import weekly_tests
 
 TEST_WAITS = timedelta(hours=1)
@@ -21,7 +21,7 @@ def escalate_incidents(work: Work) -> int:
 
     One call per phone covers all due incidents. Returns the number of incidents paged.
     """
-    due = incidents.due(work.session, work.now)
+    due = escalations.due(work.session, work.now)
     released = [incident for incident in due if incident.state != incidents.OPEN]
     for incident in released:
         handover.ask_next(work, incident)

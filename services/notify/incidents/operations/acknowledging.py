@@ -29,7 +29,7 @@ from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import cancel_calls, note_answered
 from services.notify.incidents.reporters import notify_reporters
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import escalations, incidents
 from services.notify.incidents.texts import headline, written_phone
 from services.notify.incidents.views import public_view, view
 
@@ -113,10 +113,10 @@ def _paged_and_open(work: Work, phone: str) -> tuple[list[Incident], list[Incide
     The first list is latest first, and the second most severe first. Incidents that a call only
     counted follow those that were named.
     """
-    paged = incidents.paged_to(work.session, phone, work.now - TEXTS_ANSWERED)
+    paged = escalations.paged_to(work.session, phone, work.now - TEXTS_ANSWERED)
     waiting = [each for each in paged if each.state == incidents.OPEN or each.asked_phone == phone]
     waiting.sort(key=lambda each: each.severity)
-    waiting += incidents.open_in_calls(work.session, [each.reference for each in paged])
+    waiting += escalations.open_in_calls(work.session, [each.reference for each in paged])
     return paged, sorted(waiting, key=lambda each: is_test(each.reference))
 
 
@@ -224,12 +224,12 @@ def hear_incident(request: HearIncident, work: Work) -> Alarm:
     incident = work.session.get(Incident, request.reference)
     if incident is None:
         raise IncidentNotFound
-    waits = incidents.waits_for(work.session, incident.reference, request.phone)
+    waits = escalations.waits_for(work.session, incident.reference, request.phone)
     return Alarm(
         report=EmergencyReport.model_validate(incident.report),
         taken_by="" if waits else _name(_main_incident(work, incident)),
         asked_by=_name(incident) if incident.asked_phone == request.phone else "",
-        waiting=incidents.waiting_in_call(work.session, incident.reference),
+        waiting=escalations.waiting_in_call(work.session, incident.reference),
     )
 
 
@@ -242,7 +242,7 @@ def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
     if incident is None:
         raise IncidentNotFound
     officer = Officer.with_phone(work, incident.utility, request.phone)
-    for reference in incidents.escalate_call(work.session, incident.reference, work.now):
+    for reference in escalations.escalate_call(work.session, incident.reference, work.now):
         write_log(work, reference, "ring_next", by=officer.name, at=work.now)
     requested = incidents.lock(work.session, incident.reference)
     if requested is not None and requested.asked_phone == request.phone:

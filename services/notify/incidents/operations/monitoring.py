@@ -9,7 +9,7 @@ from services.notify.contract.operations.watching import CheckWatch, WatchState
 from services.notify.delivery.rules.account_faults import ALERT_AFTER
 from services.notify.delivery.rules.delivery import Urgency
 from services.notify.delivery.store import account_faults, deliveries
-from services.notify.incidents.store import incidents
+from services.notify.incidents.store import escalations
 
 LATE = timedelta(seconds=60)
 URGENT: tuple[Urgency, ...] = ("emergency", "code")
@@ -24,7 +24,7 @@ def check_watch(_request: CheckWatch, work: Work) -> WatchState:
     """
     before = work.now - LATE
     late = [f"{urgency} messages" for urgency in URGENT if deliveries.is_one_due(urgency, before)]
-    if incidents.is_one_late(work.session, before):
+    if escalations.is_one_late(work.session, before):
         late.append("incidents")
     faults = account_faults.list_all(work.session)
     if {"email", "sms"} <= {each.account for each in faults if work.now - each.since > ALERT_AFTER}:

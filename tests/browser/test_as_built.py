@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
+import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -14,9 +16,9 @@ from tests.journeys.visitor import Visitor
 from tests.support.as_built import survey
 
 
-def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
-    testbed: Description, new_client: NewWindow
-) -> None:
+@pytest.fixture
+def permit(testbed: Description) -> Iterator[tuple[Visitor, str]]:
+    """The logged-in firm, and the id of its approved case."""
     with (
         Visitor(testbed) as firm,
         Visitor(testbed, "operator") as caseworker,
@@ -25,7 +27,13 @@ def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         approver.log_in(*STAFF["approver"])
-        case_id = permitted(firm, caseworker, approver)
+        yield firm, permitted(firm, caseworker, approver)
+
+
+def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
+    permit: tuple[Visitor, str], new_client: NewWindow
+) -> None:
+    _, case_id = permit
     phone = new_client()
     page = phone.page
     phone.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/dokumentasjon")
@@ -46,18 +54,12 @@ def test_completion_first_warns_of_a_deviating_survey_that_was_only_uploaded(
     expect(page.locator("#del-survey textarea")).to_have_value("")
 
 
-def test_staff_see_a_surveys_deviations_without_scrolling(testbed, new_client):
-    with (
-        Visitor(testbed) as firm,
-        Visitor(testbed, "operator") as caseworker,
-        Visitor(testbed, "operator") as approver,
-    ):
-        firm.log_in(*FIRM_ADMIN)
-        caseworker.log_in(*STAFF["caseworker"])
-        approver.log_in(*STAFF["approver"])
-        case_id = permitted(firm, caseworker, approver)
-        deliver_all(firm, case_id)
-        firm.act(case_id, "deliver_final_documentation")
+def test_staff_see_a_surveys_deviations_without_scrolling(
+    permit: tuple[Visitor, str], new_client: NewWindow
+) -> None:
+    firm, case_id = permit
+    deliver_all(firm, case_id)
+    firm.act(case_id, "deliver_final_documentation")
     desk = new_client("operator", viewport={"width": 1280, "height": 900})
     desk.log_in(*STAFF["caseworker"])
     desk.open_compared(case_id)

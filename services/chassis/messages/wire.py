@@ -31,6 +31,8 @@ class Actor(BaseModel):
     audience: Audience = "public"
     user_id: str = ""
     name: str = ""
+    mobile: str = ""
+    """A firm user's number, which the duty officer calls back. `as_it_was` does not store it."""
     firm_id: str = ""
     firm_name: str = ""
     firm_orgnr: str = ""

@@ -45,7 +45,8 @@ def contractor(
             **_firm(work, member.firm, member.orgnr),
             "roles": frozenset(member.membership.roles),
         }
-    return Actor(audience="contractor", **_person(person, session), **firm_fields)
+    mobile = person.mobile or ""
+    return Actor(audience="contractor", **_person(person, session), mobile=mobile, **firm_fields)
 
 
 def operator(person: Person, positions: Sequence[Staff], session: ActingContext) -> Actor:

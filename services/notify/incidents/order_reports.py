@@ -19,7 +19,7 @@ _FIRM = "firm:"
 def order_report(
     event: OrderPlaced, utility: str, at: datetime, attempt: int = 0
 ) -> EmergencyReport:
-    """Return the order's report, without a callback number or a count of the firm's orders.
+    """Return the order's report, without a count of the firm's orders.
 
     The reference depends only on the order, and on `attempt` if another incident has the first.
     """
@@ -33,10 +33,16 @@ def order_report(
         description=f"Hastebestilling: {in_language(order.kind_title, 'nb')}. {text}"[:2000],
         severity=URGENT_ORDER,
         source=f"{_FIRM}{order.firm.firm_id}",
-        reporter=Reporter(name=(order.contact or order.firm).name, orgnr=order.firm.orgnr),
+        reporter=Reporter(
+            name=(order.contact or order.firm).name, phone=event.phone, orgnr=order.firm.orgnr
+        ),
     )
+
+
+def is_order(source: str) -> bool:
+    return source.startswith(_FIRM)
 
 
 def is_same_order(report: EmergencyReport, source: str) -> bool:
     """Return whether a report is an order's, as is the one from `source` with its reference."""
-    return source.startswith(_FIRM) and report.source == source
+    return is_order(source) and report.source == source

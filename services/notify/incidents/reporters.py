@@ -11,6 +11,7 @@ from services.notify.delivery import links
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
+from services.notify.incidents.order_reports import is_order
 from services.notify.incidents.rules.reporter_texts import LIMIT_WINDOW, MAX_PER_UTILITY, may_text
 from services.notify.incidents.store import texted_reporters
 from services.notify.incidents.texts import written_phone
@@ -21,10 +22,10 @@ RECEIVED, TAKEN, CLOSED = "report_received", "report_taken", "report_closed"
 def queue_status_link(work: Work, report: EmergencyReport, secret: str) -> None:
     """Queue an SMS with the link to the status page, within the limits of `reporter_texts`.
 
-    A report that reaches notify an hour late gets none.
+    A report that reaches notify an hour late gets none, nor does a firm's order.
     """
     utility = contacts.find_utility(work.session, report.utility)
-    if utility is None or report.reported_at <= work.now - LIMIT_WINDOW:
+    if utility is None or is_order(report.source) or report.reported_at <= work.now - LIMIT_WINDOW:
         return
     texted_reporters.lock_status_links(work.session, report.utility)
     sent = _sent_last_hour(work, report.utility)

@@ -6,10 +6,12 @@ import pytest
 
 from gateway.emergency.receipt import secret_of
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.events.orders import OrderPlaced
 from services.cases.contract.operations.orders import (
     CompleteOrder,
     GetOrder,
     ListOrders,
+    PlaceOrder,
     RejectOrder,
     ReopenOrder,
 )
@@ -22,7 +24,9 @@ from services.notify.contract.operations.joining import JoinIncidents, PartIncid
 from services.notify.contract.operations.public_notices import GetOrderNotice
 from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.water_left_off import ListWaterLeftOff, RecordWaterOn
+from services.notify.incidents.order_reports import order_report
 from tests.storage.lives.test_water_left_off import publish, reported
+from tests.support.attentive import SURE
 
 
 class Leak:
@@ -255,3 +259,17 @@ def test_a_repair_order_shows_that_the_water_is_off_and_its_fulfilment_is_mailed
     life.others.report_repair(order.case_id)
     mails = life.town.portal.sql("notify", "SELECT message FROM delivery")
     assert (("repaired_water_off",) in mails) is is_off
+
+
+def test_an_urgent_order_gives_the_lifeline_the_number_that_notify_has(life):
+    life.approve()
+    details = {"description": "Kjelleren fylles"}
+    life.do(
+        "a", PlaceOrder(**life.on, kind="shut_off", urgent=True, details=details, confirmed=SURE)
+    )
+    [event] = [x for x in life.town.portal.events if x.type == OrderPlaced.type_name()]
+    report = order_report(OrderPlaced.model_validate(event.data), event.utility, clock.now())
+    incident = life.call("staff", GetIncident(reference=report.reference))
+    assert report.reporter.phone == "+4790000100"
+    assert report.reporter.phone in incident.model_dump_json()
+    assert "cases.audit" not in life.town.portal.tables_with("4790000100")

@@ -108,7 +108,7 @@ class OrderEvent(CaseEvent):
 class OrderPlaced(OrderEvent):
     """A firm placed a work order or chose a new time window for it."""
 
-    unaudited: ClassVar[frozenset[str]] = OrderEvent.unaudited | {"has_duty_centre"}
+    unaudited: ClassVar[frozenset[str]] = OrderEvent.unaudited | {"has_duty_centre", "phone"}
 
     changed: bool = False
     """Whether an existing order was moved to a new time window."""
@@ -116,6 +116,10 @@ class OrderPlaced(OrderEvent):
     description: str = ""
     on_site: str = ""
     """The contact person on site."""
+    phone: str = ""
+    """The mobile number of the user who placed an urgent order; empty for an API key, and in events
+    of earlier releases.
+    """
     has_duty_centre: bool = False
     """Whether the utility uses the duty centre; False in events of earlier releases."""
 

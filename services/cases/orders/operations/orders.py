@@ -123,6 +123,7 @@ def _place(case: LockedCase, request: PlaceOrder, shut_off_id: str = "") -> Lock
         zone_email=order.zone_email,
         description=details.description,
         on_site=details.on_site,
+        phone=work.actor.mobile if request.urgent else "",
         has_duty_centre=identity.uses(work.session, work.actor.utility, "duty_centre"),
     )
     return order

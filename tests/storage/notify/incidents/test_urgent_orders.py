@@ -10,9 +10,13 @@ import pytest
 from services.cases.contract.events.orders import OrderPlaced
 from services.chassis import clock
 from services.chassis.messages import Envelope
+from services.chassis.norway import show_phone
 from services.notify.contract.events.incidents import PageAccepted
 from services.notify.contract.operations.incidents import GetIncident
-from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.reporting import ReportEmergency, SendStatusLink
+from services.notify.delivery.messages.catalogue import word
+from services.notify.incidents.reporters import RECEIVED
+from services.notify.incidents.texts import page_values
 from services.notify.lifeline.listener import Listener
 from services.notify.lifeline.policy import is_due
 from services.notify.lifeline.spool import Spool
@@ -66,6 +70,28 @@ def test_an_event_of_an_earlier_release_is_paged_by_notify_alone(
     watch.react(placed(), envelope)
     watch.deliver()
     assert (Spool(tmp_path).unsettled(), len(watch.telephone.rings)) == ([], 1)
+
+
+@pytest.mark.parametrize("phone", [NORAS_MOBILE, None], ids=["with a number", "from release 0.6"])
+def test_the_lifelines_page_has_the_number_to_call_back(
+    driver: Driver, tmp_path: Path, phone: str | None
+) -> None:
+    spool, envelope = Spool(tmp_path), driver.envelope(placed())
+    envelope.data.pop("phone", None)
+    envelope.data.update({"phone": phone} if phone else {})
+    receive(spool, envelope)
+    [report] = spool.unsettled()
+    assert page_values(report, "")["phone"] == (
+        show_phone(phone) if phone else word("place.unknown", "nb")
+    )
+
+
+def test_a_firm_gets_no_status_link_for_its_order(watch: Driver) -> None:
+    watch.know_nora()
+    watch.consume(placed())
+    link = SendStatusLink(reference=row(watch).reference, secret="a" * 22)
+    watch.request(link)
+    assert RECEIVED not in [each.message for each in watch.deliveries()]
 
 
 def test_a_firms_fourth_order_waits_for_notifys_batch(driver: Driver, tmp_path: Path) -> None:

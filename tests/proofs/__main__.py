@@ -34,6 +34,7 @@ FULL_SIZE = {
     "ARCHIVED_CASES": "1000",
     "LIVES": "2000",
     "RINGS": "60",
+    "MORNINGS": "40",
     "UPGRADE": "1",
     "MAIL_OUTAGE_SECONDS": "600",
     "CALLBACKS": "10000",

@@ -171,7 +171,8 @@ PROOFS = (
     Proof(
         "backup",
         "a backup taken under load restores every row, file and emergency report in a new folder, "
-        "and pending events are still delivered; a restore undoes no withdrawal and reuses no number",
+        "and pending events are still delivered; a restore undoes no withdrawal, and reuses no "
+        "number",
         ("tests/proofs/test_backup.py", "tests/storage/lives/test_restores.py"),
     ),
     Proof(

@@ -86,7 +86,6 @@ def skipped_from(number: str) -> str:
 def test_a_restore_on_the_same_host_keeps_a_revoked_key_out(tmp_path: Path, flags) -> None:
     with Testbed() as portal:
         with logged_in(portal.here) as firm:
-            firm.step_up()
             key = firm.post("/firm/api-keys", {"name": "Ordre", "scopes": ["cases:read"]})
             make("backup", portal.data, tmp_path)
             lost = firm.get(f"/cases/{received(firm)}")

@@ -4,6 +4,8 @@ from collections import defaultdict
 from threading import Timer
 from typing import Protocol
 
+from services.chassis import clock
+
 
 class Worker(Protocol):
     """A background loop that polls for work and sleeps when there is none."""
@@ -21,6 +23,7 @@ class Drained(int):
 
 
 _workers: defaultdict[str, list[Worker]] = defaultdict(list)
+_held_until: defaultdict[str, float] = defaultdict(lambda: float("-inf"))
 
 
 def on_wake(name: str, worker: Worker) -> None:
@@ -44,3 +47,18 @@ def wake_later(name: str, seconds: float) -> None:
     timer = Timer(seconds, wake, (name, 1))
     timer.daemon = True
     timer.start()
+
+
+def hold(*names: str, seconds: float) -> None:
+    """Let these workers wait before their next round, so that urgent work has the processor.
+
+    A worker is held for at most a tenth of the time, however often this is called.
+    """
+    now = clock.monotonic()
+    for name in names:
+        if now >= _held_until[name] + 9 * seconds:
+            _held_until[name] = now + seconds
+
+
+def seconds_held(name: str) -> float:
+    return max(0.0, _held_until[name] - clock.monotonic())

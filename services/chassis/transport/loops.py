@@ -17,7 +17,7 @@ from services.chassis.messages import Actor
 from services.chassis.metrics import SWEEPS, SWEPT
 from services.chassis.transport import traffic
 from services.chassis.transport.specs import PumpSpec, SweepSpec
-from services.chassis.wake import Drained, on_wake
+from services.chassis.wake import Drained, on_wake, seconds_held
 
 log = logger(__name__)
 MAX_PAUSE_SECONDS = 5.0
@@ -119,6 +119,8 @@ class Loop:
     def _rounds(self) -> None:
         pause = 0.0
         while not self._stopping:
+            if held := seconds_held(self.name):
+                eventlet.sleep(held)
             self._woken = False
             try:
                 found = self._once()

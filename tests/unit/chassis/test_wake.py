@@ -6,7 +6,8 @@ import os
 
 import pytest
 
-from services.chassis.wake import on_wake, wake, wake_later
+from services.chassis import clock
+from services.chassis.wake import hold, on_wake, seconds_held, wake, wake_later
 from tests.support import seeded
 from tests.support.waiting import Worker
 
@@ -43,3 +44,13 @@ def test_wake_later_wakes_one_worker_after_the_delay() -> None:
     assert first.is_idle
     assert first.woken.wait(10)
     assert second.is_idle
+
+
+def test_a_worker_is_held_for_at_most_a_tenth_of_the_time(monkeypatch) -> None:
+    name, held = registered(), []
+    for tick in range(20):
+        monkeypatch.setattr(clock, "monotonic", lambda now=tick: now)
+        hold(name, seconds=1)
+        held.append(seconds_held(name))
+
+    assert held == [1, *[0] * 9] * 2

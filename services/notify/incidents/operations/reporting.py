@@ -7,6 +7,7 @@ from typing import Any
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
+from services.chassis.wake import hold
 from services.notify.contract.errors import IncidentNotFound
 from services.notify.contract.events.incidents import IncidentReported, PageAccepted
 from services.notify.contract.operations.reporting import (
@@ -31,6 +32,8 @@ from services.notify.incidents.views import public_view
 
 RETRY_WINDOW = timedelta(days=1)
 """A report made this long after the incident that has its reference is another emergency."""
+FIRST_PAGE_SECONDS = 0.15
+"""About twice the time from a report until its call is placed."""
 
 
 def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
@@ -40,6 +43,7 @@ def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
     already called or the incident is acknowledged; escalation continues as usual. That also
     decides the first page of an urgent order whose event arrived before the lifeline's copy.
     """
+    hold("alert_subscribers", "deliver_ordinary", "deliver_bulk", seconds=FIRST_PAGE_SECONDS)
     incident = new_incident(work, request.report)
     is_new = incidents.add(work.session, incident)
     incident = incidents.lock(work.session, request.report.reference) or incident

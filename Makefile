@@ -3,7 +3,7 @@
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up cluster node down set-up status doctor follow backup restore test test-system test-deps coverage format check docs audit bench proofs fuzz faults browsers images manual-pictures
+.PHONY: up cluster node down set-up status doctor follow backup restore export test test-system test-deps coverage format check docs audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
@@ -34,6 +34,9 @@ backup:  ## back up the running portal to the folder BACKUPS
 
 restore:  ## restore the newest backup while the portal is stopped; ARGS=2026-12-23T010000 for an older one
 	@$(LOCAL) restore $(ARGS)
+
+export:  ## write a utility's data in open formats; ARGS=/srv/export
+	@$(LOCAL) export $(ARGS)
 
 test:  ## the quick unit and storage tests, and the main job over the API; ARGS="tests/browser -k x" runs any test
 	@$(LOCAL) test $(ARGS)

@@ -48,6 +48,7 @@ nav:
       - Operating a site: operating.md
       - Fitting the portal to a utility: small-utilities.md
       - Take all data out: leaving.md
+      - Exported files: export-files.md
       - Kubernetes: kubernetes.md
       - Settings: configuration.md
       - Mail: providers/mail.md

@@ -93,6 +93,9 @@ def arguments() -> argparse.ArgumentParser:
     commands.add_parser("backup", help="back up the running portal to the folder BACKUPS")
     restore = commands.add_parser("restore", help="restore a backup; the portal must be stopped")
     restore.add_argument("name", nargs="?", default="", help="the backup's name (default: newest)")
+    export = commands.add_parser("export", help="write a utility's data in open formats")
+    export.add_argument("folder", type=Path, help="a new or empty folder")
+    export.add_argument("--utility", help="the short name of the utility (default: the first)")
     if IN_CHECKOUT:
         for name, purpose in (TEST_COMMANDS | TOOL_COMMANDS).items():
             commands.add_parser(name, help=purpose)
@@ -150,6 +153,7 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
     from deploy.images import trial
     from deploy.local import suite, tools
     from deploy.local.cluster import commands as cluster
+    from deploy.local.export import export
     from deploy.local.up import Options, up
 
     port = port_setting("PORT", DEFAULT_PORT)
@@ -169,6 +173,7 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
         "follow": lambda: tools.follow(data, chosen.number),
         "backup": lambda: tools.save(data),
         "restore": lambda: tools.restore(replace(options, only=("postgres",)), chosen.name),
+        "export": lambda: export(data, chosen.folder, chosen.utility),
         "set-up": lambda: suite.set_up(data, rest),
         "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,

@@ -11,9 +11,10 @@ import time
 from pathlib import Path
 
 from deploy.images.trial import USER
+from deploy.local.export import INCOMPLETE, create_empty
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
-from deploy.local.paths import PRIVATE_MODE, version
+from deploy.local.paths import version
 from deploy.site import backups, starting
 from deploy.site.compose import RUN, compose, run_tool
 from deploy.site.folder import DEFAULT_BACKUPS, DEFAULT_CRON_FILE, SiteFolder
@@ -128,9 +129,7 @@ def export(site: SiteFolder, target: Path, utility: str | None) -> None:
     """Write the journal for an archive, and then everything else. See docs/leaving.md."""
     if ":" in str(target.resolve()):
         raise CannotStart(f"Docker cannot use {target}. Name a local folder without a colon.")
-    if target.exists() and any(target.iterdir()):
-        raise CannotStart(f"{target} is not empty. Name a new folder, or empty this one.")
-    target.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
+    create_empty(target)
     os.chown(target, USER, USER)
     run = (*RUN, "--no-deps", f"--volume={target.resolve()}:/export")
     chosen = f"--utility={utility or site.settings['UTILITY']}"
@@ -196,7 +195,7 @@ def main(argv: list[str]) -> int:
         if chosen.command in ("backup", "export") and site.facts.get("set_up"):
             echo("The site has no data yet. Run `site up` first.")
         elif chosen.command == "export":
-            echo("The export is incomplete. Correct the cause above, and export to a new folder.")
+            echo(INCOMPLETE)
         return error.returncode
     except PermissionError as error:
         raise CannotStart(f"No access to {error.filename}. Run the command as root.") from None

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from deploy.export.tables import TABLES
+from deploy.export.tables import read
 from services.cases.contract.operations.staff_cases import (
     CorrectRegistration,
     ReissueLetter,
@@ -15,7 +15,6 @@ from services.cases.contract.operations.staff_cases import (
 )
 from services.cases.contract.types.case import CaseView
 from services.chassis import clock
-from services.chassis.db.transaction import begin
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.on_paper import approve, registered, registration
@@ -25,6 +24,7 @@ from tests.storage.cases.parties.test_parties import know
 from tests.storage.cases.parties.test_transfers import transfer
 from tests.storage.cases.people import BERGEN, CASEWORKER, SYSTEM
 from tests.storage.cases.search.test_following_cases import NORTH
+from tests.support.exports import located
 
 
 def correction(case: CaseView, **fields: Any) -> CorrectRegistration:
@@ -132,16 +132,15 @@ def test_an_owners_address_that_differs_does_not_follow_the_postal_address(drive
     assert corrected.values["owner_address"] == "Lia 7"
 
 
-def test_the_export_has_the_person_who_applied_and_a_repair_orders_deadline(driver):
+def test_the_export_has_the_person_who_applied_and_a_repair_orders_deadline(driver, databases):
     driver.at(MONDAY)
     know(driver)
     driver.request(transfer(registered(driver), confirmations=[]), CASEWORKER)
     driver.request(advance_notice("2026-09-28"), CASEWORKER)
-    with begin(SYSTEM) as work:
-        case, order = work.session.connection().exec_driver_sql(
-            TABLES["cases"].query, {"utility": BERGEN}
-        )
-    assert (case.first_applicant["name"], order.repair["respond_by"]) == (
+    server, name = located(databases, "cases")
+    with server.connected(name) as connection:
+        case, order = read({"cases": connection}, "cases", BERGEN)
+    assert (case["first_applicant"]["name"], order["repair"]["respond_by"]) == (
         "Pia Privat",
         "2026-09-28",
     )

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from datetime import datetime, time
 
 from gateway.platform.formats.spreadsheet import BOM, lines, local
 from gateway.platform.session import Caller
 from gateway.platform.texts import texts
-from services.cases.contract.operations.overview import ExportCases
 from services.cases.contract.operations.reports import GetCaseTimings
-from services.cases.contract.types.case import CasePage, CaseRow
+from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.reports import CaseTiming
 from services.chassis.clock import OSLO
 from services.chassis.i18n import last_day
@@ -45,22 +44,19 @@ FALLBACK = "fordeling"
 
 
 async def stream_cases_csv(
-    caller: Caller, request: ExportCases, page: CasePage
+    caller: Caller, pages: AsyncIterator[Sequence[CaseRow]]
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
     yield (BOM + lines([[say(f"csv.{column}") for column in COLUMNS]])).encode()
-    while True:
-        timings = await caller.call(GetCaseTimings(case_ids=[row.case_id for row in page.items]))
+    async for rows in pages:
+        timings = await caller.call(GetCaseTimings(case_ids=[row.case_id for row in rows]))
         yield lines(
             _cells(row, caller)
             + _timing(timings.items.get(row.case_id, CaseTiming()), caller)
             + [row.customer, row.own_reference]
-            for row in page.items
+            for row in rows
         ).encode()
-        if page.next is None:
-            return
-        page = await caller.call(request.model_copy(update={"cursor": page.next}))
 
 
 def _cells(row: CaseRow, caller: Caller) -> list[str]:

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Mapping, Sequence
 
 from gateway.platform.formats.spreadsheet import BOM, lines, local
 from gateway.platform.session import Caller
 from gateway.platform.texts import texts
 from gateway.ui.document_names import name_of
 from services.chassis.i18n import last_day
-from services.documents.contract.journals import JournalEntry, JournalPage
-from services.documents.contract.operations import ListJournal, ListLegalBases
+from services.documents.contract.journals import JournalEntry
+from services.documents.contract.operations import ListLegalBases
 
 COLUMNS = (
     *("case", "number", "type", "title", "file", "dated", "entered"),
@@ -20,18 +20,15 @@ COLUMNS = (
 
 
 async def stream_journal_csv(
-    caller: Caller, request: ListJournal, page: JournalPage
+    caller: Caller, pages: AsyncIterator[Sequence[JournalEntry]]
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
     yield (BOM + lines([[say(f"journals.column.{column}") for column in COLUMNS]])).encode()
     bases = await caller.call(ListLegalBases())
     cited = {basis.code: basis.reference for basis in bases.items}
-    while True:
-        yield lines(_cells(each, caller, cited) for each in page.items).encode()
-        if page.next is None:
-            return
-        page = await caller.call(request.model_copy(update={"cursor": page.next}))
+    async for entries in pages:
+        yield lines(_cells(each, caller, cited) for each in entries).encode()
 
 
 def _cells(entry: JournalEntry, caller: Caller, cited: Mapping[str, str]) -> list[str]:

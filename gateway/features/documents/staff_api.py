@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from http import HTTPStatus
+from operator import attrgetter
 from typing import Annotated
 
 from fastapi import Query, Response
@@ -12,6 +13,7 @@ from gateway.features.documents.journal_export import stream_journal_csv
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
+from gateway.platform.paging import read_whole
 from gateway.platform.session import Caller, access_to
 from gateway.platform.shieldings import is_pending, wait_for_shielding
 from services.documents.contract.operations import (
@@ -62,9 +64,9 @@ async def shield_document(
 async def export_journal(
     caller: Annotated[Caller, access_to(ListJournal)], request: Annotated[ListJournal, Query()]
 ) -> StreamingResponse:
-    first = await caller.call(request)  # fail before streaming; later errors abort the download
+    pages = await read_whole(caller, request, attrgetter("document.document_id"))
     return StreamingResponse(
-        stream_journal_csv(caller, request, first),
+        stream_journal_csv(caller, pages),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="journal.csv"'},
     )

@@ -23,7 +23,7 @@ router = contractor_pages()
 
 @router.get("/nyheter")
 async def show_news(
-    request: Request, caller: Public, cursor: Annotated[str, Query(max_length=200)] = ""
+    request: Request, caller: Public, cursor: Annotated[str, Query(max_length=400)] = ""
 ) -> Response:
     """List news articles (løypemeldinger), newest first."""
     news = await caller.call(ListNews(utility=caller.utility, cursor=cursor))

@@ -44,11 +44,11 @@ router.forward("POST", "/operator/news/{slug}/withdraw", WithdrawNews)
 @router.get("/operator/news", summary="List news articles, including drafts")
 async def list_all_news(
     caller: Editor,
-    cursor: Annotated[str, Query(max_length=200)] = "",
+    cursor: Annotated[str, Query(max_length=400)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> NewsList:
     return await caller.call(
-        ListNews(utility=caller.utility, drafts=True, cursor=cursor, limit=limit)
+        ListNews(utility=caller.utility, drafts=True, cursor=cursor, limit=limit).completely()
     )
 
 

@@ -61,13 +61,13 @@ async def list_seminars(
     caller: Public,
     utility: UtilityQuery = None,
     which: Literal["coming", "held"] = "coming",
-    cursor: Annotated[str, Query(max_length=100)] = "",
+    cursor: Annotated[str, Query(max_length=400)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> SeminarList:
     request = ListSeminars(
         utility=utility or caller.utility, which=which, cursor=cursor, limit=limit
     )
-    return await caller.call(request)
+    return await caller.call(request.completely())
 
 
 @router.get("/seminars/{slug}", summary="Get a seminar with your firm's sign-ups")

@@ -60,11 +60,11 @@ router.forward("POST", "/operator/seminars/{slug}/remarks/{remark_id}", AnswerRe
 async def list_own_seminars(
     caller: Editor,
     which: WhichSeminars = "drafts",
-    cursor: Annotated[str, Query(max_length=100)] = "",
+    cursor: Annotated[str, Query(max_length=400)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> SeminarList:
     request = ListSeminars(utility=caller.utility, which=which, cursor=cursor, limit=limit)
-    return await caller.call(request)
+    return await caller.call(request.completely())
 
 
 @router.get("/operator/seminars/{slug}", summary="Get a seminar or draft")

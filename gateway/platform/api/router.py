@@ -16,7 +16,7 @@ from gateway.platform.problem import MEDIA_TYPE
 from gateway.platform.session import AccessRoute, Caller, access_to
 from gateway.settings import Portal
 from services.cases.contract.types.case import CaseView
-from services.chassis.messages import Request
+from services.chassis.messages import MovingList, Request
 
 PREFIX = "/api/v1"
 
@@ -113,6 +113,8 @@ class Resource(APIRouter):
         reply_type = request_type.reply_type()
 
         async def send(caller: Caller, request: Request[Any]) -> Any:
+            if isinstance(request, MovingList):
+                request = request.completely()
             reply = await caller.call(request)
             if status == HTTPStatus.NO_CONTENT:
                 return Response(status_code=status)

@@ -20,7 +20,6 @@ from services.cases.model import Case
 from services.cases.repair_orders import order, store
 from services.cases.repair_orders.rules import Terms
 from services.cases.store import case_types, cases, identity, zones
-from services.chassis.db import cursors
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Question
@@ -87,13 +86,8 @@ def issue_repair_order(request: IssueRepairOrder, work: Work) -> CaseView:
 
 def list_repair_orders(request: ListRepairOrders, work: Work) -> RepairOrderPage:
     """Raises InvalidRequest for an invalid cursor."""
-    query = store.page(work.actor.utility, cursors.read_time(request.cursor), ended=request.ended)
-    rows, cursor = cursors.paginate(
-        work.session.scalars(query.limit(PAGE_SIZE + 1)).all(),
-        PAGE_SIZE,
-        lambda last: cursors.write(last.expected_by or work.now, last.id),
-    )
-    return RepairOrderPage(items=[_row(each, local_day(work.now)) for each in rows], next=cursor)
+    rows, cursor = store.page(work.session, work.actor.utility, request, PAGE_SIZE)
+    return RepairOrderPage(items=[_row(each, local_day(work.now)) for (each,) in rows], next=cursor)
 
 
 def look_up_repair_order(request: LookUpRepairOrder, work: Work) -> RepairDemand:

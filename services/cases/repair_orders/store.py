@@ -5,14 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import Select, false, literal_column, or_, select, text, tuple_
+from sqlalchemy import false, literal_column, or_, select, text
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session
 
 from services.cases.case.plugins import PluginData
+from services.cases.contract.operations.repair_orders import ListRepairOrders
 from services.cases.model import Case
 from services.cases.model.case_indexes import field_of
 from services.cases.repair_orders.rules import Fulfils, Terms
+from services.chassis.db import moving_lists
 from services.chassis.norway import Property
 
 TERMS, FULFILS = PluginData("repair", Terms), PluginData("fulfils", Fulfils)
@@ -41,13 +43,16 @@ def list_open_on(session: Session, utility: str, properties: Sequence[Property])
     return session.scalars(_OPEN.where(Case.utility == utility, there)).all()
 
 
-def page(utility: str, after: tuple[datetime, str] | None, *, ended: bool) -> Select[Case]:
-    """Select the open orders by deadline, or the ended ones with the latest deadline first."""
-    key = tuple_(Case.expected_by, Case.id)
-    if ended:
-        found = _ORDERS.filter_by(status="closed").order_by(Case.expected_by.desc(), Case.id.desc())
-    else:
-        found = _OPEN.order_by(Case.expected_by, Case.id)
-    if after:
-        found = found.where(key < after if ended else key > after)
-    return found.where(Case.utility == utility)
+def page(session: Session, utility: str, wanted: ListRepairOrders, limit: int) -> moving_lists.Page:
+    """Return the open orders by deadline, or the ended ones with the latest deadline first."""
+    found = _ORDERS.filter_by(status="closed") if wanted.ended else _OPEN
+    return moving_lists.page(
+        session,
+        wanted,
+        found.where(Case.utility == utility),
+        by=Case.expected_by,
+        ids=[Case.id],
+        moved=moving_lists.written(Case),
+        limit=limit,
+        descending=wanted.ended,
+    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import and_, func, or_, select, tuple_
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from services.cases.contract.operations.completion import (
@@ -16,8 +16,7 @@ from services.cases.domain.transitions.base import APPROVED, BUILDING
 from services.cases.model import Case, DeliveredItem
 from services.cases.model.case_indexes import OWING
 from services.cases.store.access import visible
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
+from services.chassis.db import moving_lists
 from services.chassis.db.work import Work, once_per_read
 
 
@@ -31,14 +30,16 @@ def list_deliveries(session: Session, case_id: str) -> dict[str, DeliveredItem]:
 def page_owed(work: Work, wanted: ListOwedDocumentation) -> tuple[Sequence[Case], str | None]:
     """Return a page of visible cases whose firm owes final documentation, and the next cursor."""
     owing = select(Case).where(visible(work.actor), OWING, Case.due_at.is_not(None))
-    position = cursors.read_time(wanted.cursor)
-    if position is not None:
-        at, key = position
-        owing = owing.where(or_(Case.due_at > at, and_(Case.due_at == at, Case.id > key)))
-    rows = work.session.scalars(owing.order_by(Case.due_at, Case.id).limit(wanted.limit + 1)).all()
-    return paginate(
-        rows, wanted.limit, lambda last: cursors.write(last.due_at or last.created_at, last.id)
+    rows, cursor = moving_lists.page(
+        work.session,
+        wanted,
+        owing,
+        by=Case.due_at,
+        ids=[Case.id],
+        moved=moving_lists.written(Case),
+        limit=wanted.limit,
     )
+    return [case for (case,) in rows], cursor
 
 
 def page_unchecked(
@@ -59,11 +60,16 @@ def page_unchecked(
         .join(delivered, delivered.c.case_id == Case.id)
         .where(visible(work.actor), Case.status.in_([*APPROVED, *BUILDING, "appealed"]))
     )
-    if position := cursors.read_time(wanted.cursor):
-        waiting = waiting.where(tuple_(delivered.c.since, Case.id) > position)
-    ordered = waiting.order_by(delivered.c.since, Case.id).limit(wanted.limit + 1)
-    rows = [(*row,) for row in work.session.execute(ordered)]
-    return paginate(rows, wanted.limit, lambda last: cursors.write(last[1], last[0].id))
+    moved = Case.id.in_(select(DeliveredItem.case_id).where(moving_lists.written(DeliveredItem)))
+    return moving_lists.page(
+        work.session,
+        wanted,
+        waiting,
+        by=delivered.c.since,
+        ids=[Case.id],
+        moved=moved,
+        limit=wanted.limit,
+    )
 
 
 def remove_file(session: Session, case_id: str, document_id: str) -> bool:

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sqlalchemy import and_, or_, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from services.cases.contract.operations.duties import ListDuties
 from services.cases.model import Case, Duty
 from services.cases.store.access import visible
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
+from services.chassis.db import moving_lists
 from services.chassis.db.work import Work
 
 
@@ -26,16 +25,13 @@ def page(work: Work, wanted: ListDuties) -> tuple[Sequence[tuple[Duty, Case]], s
     conditions = [Duty.answered_at.is_(None), visible(work.actor)]
     if wanted.overdue:
         conditions.append(Duty.due_at <= work.now)
-    position = cursors.read_time(wanted.cursor)
-    if position is not None:
-        at, key = position
-        conditions.append(or_(Duty.due_at > at, and_(Duty.due_at == at, Duty.id > key)))
-    rows = work.session.execute(
-        select(Duty, Case)
-        .join(Case, Case.id == Duty.case_id)
-        .where(*conditions)
-        .order_by(Duty.due_at, Duty.id)
-        .limit(wanted.limit + 1)
-    ).all()
-    found = [(duty, case) for duty, case in rows]
-    return paginate(found, wanted.limit, lambda last: cursors.write(last[0].due_at, last[0].id))
+    listed = select(Duty, Case).join(Case, Case.id == Duty.case_id).where(*conditions)
+    return moving_lists.page(
+        work.session,
+        wanted,
+        listed,
+        by=Duty.due_at,
+        ids=[Duty.id],
+        moved=moving_lists.written(Duty),
+        limit=wanted.limit,
+    )

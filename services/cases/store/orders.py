@@ -31,7 +31,7 @@ from services.cases.model import Case, KnownFirm, WorkOrder
 from services.cases.model.orders import ON_SITE, KnownOutage
 from services.cases.store.access import side_of, visible
 from services.cases.store.words import has_phone
-from services.chassis.db import cursors
+from services.chassis.db import cursors, moving_lists
 from services.chassis.db.cursors import paginate
 from services.chassis.db.planned import PLANNED, run_planned, sql_of
 from services.chassis.db.work import Work, once_per_read
@@ -200,8 +200,7 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
         conditions.append(WorkOrder.zone == wanted.zone)
     if wanted.case_id:
         conditions.append(WorkOrder.case_id == wanted.case_id)
-    at, key = cursors.read_time(wanted.cursor) or (UNPLANNED_AT, "")
-    unplanned = [WorkOrder.starts_at.is_(None), WorkOrder.id > key]
+    unplanned: list[ColumnElement[bool]] = [WorkOrder.starts_at.is_(None)]
     if wanted.water_off:
         conditions.append(WorkOrder.water == "left_off")
     elif not wanted.case_id:
@@ -211,21 +210,34 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
         timed.append(WorkOrder.starts_at >= start_of_day(wanted.from_))
     if wanted.to:
         timed.append(WorkOrder.starts_at < end_of_day(wanted.to))
+    listed = select(WorkOrder).where(*conditions, or_(and_(*unplanned), and_(*timed)))
+    rows, cursor = moving_lists.in_two_passes(
+        work.session,
+        wanted,
+        lambda after: _in_order(work, wanted, listed, after),
+        lambda: listed.where(moving_lists.written(WorkOrder)),
+        ids=[WorkOrder.id],
+        limit=wanted.limit,
+    )
+    return [order for (order,) in rows], cursor
+
+
+def _in_order(
+    work: Work, wanted: ListOrders, listed: Select[WorkOrder], cursor: str
+) -> moving_lists.Page:
+    at, key = cursors.read_time(cursor) or (UNPLANNED_AT, "")
     if at == UNPLANNED_AT:
-        conditions.append(or_(and_(*unplanned), and_(*timed)))
+        listed = listed.where(or_(WorkOrder.starts_at.is_not(None), WorkOrder.id > key))
     else:
         later = WorkOrder.starts_at < at if wanted.latest_first else WorkOrder.starts_at > at
-        same = and_(WorkOrder.starts_at == at, WorkOrder.id > key)
-        conditions += [*timed, or_(later, same)]
+        listed = listed.where(or_(later, and_(WorkOrder.starts_at == at, WorkOrder.id > key)))
     by_time = WorkOrder.starts_at.desc() if wanted.latest_first else WorkOrder.starts_at.asc()
-    rows = work.session.scalars(
-        select(WorkOrder)
-        .where(*conditions)
-        .order_by(by_time.nulls_first(), WorkOrder.id)
-        .limit(wanted.limit + 1)
-    ).all()
+    ordered = listed.order_by(by_time.nulls_first(), WorkOrder.id).limit(wanted.limit + 1)
+    rows = [(order,) for order in work.session.scalars(ordered)]
     return paginate(
-        rows, wanted.limit, lambda last: cursors.write(last.starts_at or UNPLANNED_AT, last.id)
+        rows,
+        wanted.limit,
+        lambda last: cursors.write(last[0].starts_at or UNPLANNED_AT, last[0].id),
     )
 
 

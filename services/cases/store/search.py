@@ -56,6 +56,7 @@ from services.cases.store.words import (
     share_of_cases,
     ungroup_orgnr,
 )
+from services.chassis.db import moving_lists
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
@@ -187,20 +188,41 @@ class _Listing(NamedTuple):
 
 def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     """Return a page of cases and the next cursor, which is None on the last page."""
-    listing = _Listing.of(work, wanted)
-    wanted = listing.wanted
     quotes: dict[str, str] = {}
-    if wanted.q.strip():
-        hits, quotes = _searched_with_messages(listing)
-    else:
-        hits = listing.run(_listed(listing.shape, wanted.sort, continued=listing.continued))
-    shown, cursor = paginate(
-        hits, wanted.limit, lambda last: sorting.cursor_after(wanted.sort, last[1], last[0])
+
+    def listing_at(cursor: str) -> _Listing:
+        return _Listing.of(work, wanted.model_copy(update={"cursor": cursor}))
+
+    def in_order(cursor: str) -> moving_lists.Page:
+        listing = listing_at(cursor)
+        sort = listing.wanted.sort
+        if wanted.q.strip():
+            hits, found = _searched_with_messages(listing)
+            quotes.update(found)
+        else:
+            hits = listing.run(_listed(listing.shape, sort, continued=listing.continued))
+        return paginate(hits, wanted.limit, lambda x: sorting.cursor_after(sort, x[1], x[0]))
+
+    shown, cursor = moving_lists.in_two_passes(
+        work.session,
+        wanted,
+        in_order,
+        lambda: _moved(listing_at("")),
+        ids=[Case.id],
+        limit=wanted.limit,
     )
-    rows = list_rows.read(work, [case_id for case_id, _key in shown])
+    rows = list_rows.read(work, [row[0] for row in shown])
     if quotes:
         rows = [row._replace(found_in_message=quotes.get(row.id, "")) for row in rows]
     return rows, cursor
+
+
+def _moved(listing: _Listing) -> Select[str]:
+    q, moved = listing.wanted.q.strip(), sorting.moved(listing.wanted.sort)
+    if not q:
+        return select(Case.id).where(*listing.conditions, moved).params(listing.values)
+    hits = union(*(each.where(moved).correlate(None) for each in _all_hits(listing, q)))
+    return select(Case.id).where(Case.id.in_(hits)).params(listing.values)
 
 
 def first_pages(work: Work, lists: Sequence[ListCases]) -> list[list[ListedCase]]:
@@ -224,7 +246,7 @@ def count(work: Work, wanted: ListCases) -> int:
     """Count the cases on all pages of a list, stopping at `MAX_TOTAL` + 1."""
     listing = _Listing.of(work, wanted.model_copy(update={"cursor": ""}))
     q = listing.wanted.q.strip()
-    statement = _count_hits(listing, q) if q else _count_listed(listing.shape)
+    statement = _count_union(*_all_hits(listing, q)) if q else _count_listed(listing.shape)
     values = listing.values | {"limit": MAX_TOTAL + 1}
     return min(work.session.scalar(statement, values) or 0, MAX_TOTAL + 1)
 
@@ -234,16 +256,16 @@ def _count_listed(shape: filters.Shape) -> Select[int]:
     return _count_union(select(Case.id).where(*filters.conditions(shape)))
 
 
-def _count_hits(listing: _Listing, q: str) -> Select[int]:
+def _all_hits(listing: _Listing, q: str) -> list[Select[str]]:
     work, cases = listing.work, select(Case.id).where(*listing.conditions)
     if number := full_number(q):
-        return _count_union(cases.where(Case.number == number))
+        return [cases.where(Case.number == number)]
     shared = listing.wanted.shared
     hits = cases.where(matching(q, *(SEARCHED_BY_PARTY if shared else SEARCHED)).is_(True))
     hits = hits.where(*listing.not_by_withheld)
     if not shared and share_of_cases(work.session, q) <= FREQUENT:
         hits = hits.where(in_index(work.session, q))
-    return _count_union(hits, cases.where(has_matching_message(work.actor, q)))
+    return [hits, cases.where(has_matching_message(work.actor, q))]
 
 
 def _count_union(*parts: Select[str]) -> Select[int]:

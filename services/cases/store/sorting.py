@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import cache
 from typing import Any, get_args
 
-from sqlalchemy import ColumnElement, Text, bindparam, case, func, tuple_, type_coerce
+from sqlalchemy import ColumnElement, Text, and_, bindparam, case, func, tuple_, type_coerce
 from sqlalchemy.dialects.postgresql import JSONB
 
 from services.cases.contract.types.enums import Status
 from services.cases.model import Case
 from services.cases.store.access import OPEN_TITLE
 from services.chassis.db import cursors
+from services.chassis.db.moving_lists import BEGAN_AT, written
 
 _KEY_LENGTH = 40
 """Characters of a text that decide its order; the limit keeps cursors short."""
@@ -82,12 +83,14 @@ def cursor_values(sort: str, cursor: str) -> dict[str, Any]:
     if position is None:
         return {}
     cursor_sort, value, case_id = position
-    if cursor_sort != sort or not _is_storable(value + case_id):
+    if cursor_sort != sort:
         raise cursors.refused()
     is_instant = sort.removeprefix("-") in _INSTANTS
     return {"last_key": cursors.instant(value) if is_instant else value, "last_id": case_id}
 
 
-def _is_storable(text: str) -> bool:
-    """Return whether PostgreSQL accepts the text; JSON can also carry NUL and lone surrogates."""
-    return not any(each == "\0" or "\ud800" <= each <= "\udfff" for each in text)
+def moved(sort: str) -> ColumnElement[bool]:
+    """Match the cases that may have changed places since a reading began."""
+    if key(sort) is Case.updated_at:  # its index spares a scan; no transaction lasts an hour
+        return and_(written(Case), Case.updated_at >= BEGAN_AT - timedelta(hours=1))
+    return written(Case)

@@ -6,7 +6,7 @@ import base64
 import binascii
 import json
 from collections.abc import Callable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -37,10 +37,15 @@ def read(cursor: str, parts: int) -> list[str] | None:
     if (
         isinstance(values, list)
         and len(values) == parts
-        and all(isinstance(v, str) for v in values)
+        and all(isinstance(v, str) and _is_storable(v) for v in values)
     ):
         return values
     raise refused()
+
+
+def _is_storable(text: str) -> bool:
+    """Return whether PostgreSQL accepts the text; JSON can also carry NUL and lone surrogates."""
+    return not any(each == "\0" or "\ud800" <= each <= "\udfff" for each in text)
 
 
 def read_time(cursor: str) -> tuple[datetime, str] | None:
@@ -58,6 +63,14 @@ def instant(written: str) -> datetime:
     if at.tzinfo is None:
         raise refused()
     return at
+
+
+def day(written: str) -> date:
+    """Parse the date in a cursor. Raises InvalidRequest."""
+    try:
+        return date.fromisoformat(written)
+    except ValueError:
+        raise refused() from None
 
 
 def refused() -> InvalidRequest:

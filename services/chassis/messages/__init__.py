@@ -4,6 +4,7 @@ from services.chassis.messages.access import PUBLIC, SYSTEM, firm, staff
 from services.chassis.messages.addresses import Email, StoredEmail, ValidEmail
 from services.chassis.messages.editing import Edit, Partial, version_of, wire_json
 from services.chassis.messages.links import holds_link
+from services.chassis.messages.paging import MovingList
 from services.chassis.messages.practice import is_practice, practice_code, utility_shown
 from services.chassis.messages.questions import Confirmable, Question, confirming
 from services.chassis.messages.refusal import (
@@ -58,6 +59,7 @@ __all__ = [
     "Lines",
     "Markdown",
     "Message",
+    "MovingList",
     "Nothing",
     "OneLine",
     "Outdated",

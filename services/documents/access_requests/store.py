@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import ColumnElement, Select, exists, func, select, tuple_
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from services.chassis.clock import OSLO
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
+from services.chassis.db import moving_lists
 from services.chassis.messages import Actor
-from services.chassis.norway import start_of_day
 from services.documents.contract.access_requests import (
     AccessRequestAnswered,
     AccessRequestNotFound,
@@ -64,24 +61,19 @@ def page_requests(
 ) -> tuple[Sequence[AccessRequest], str | None]:
     """Return a page of requests and the next cursor. Raises InvalidRequest."""
     query = select(AccessRequest).where(AccessRequest.utility == utility)
-    after = cursors.read_time(wanted.cursor)
-    if wanted.answered:
-        query = query.where(AccessRequest.answered_at.is_not(None))
-        query = query.order_by(AccessRequest.answered_at.desc(), AccessRequest.id.desc())
-        if after:
-            query = query.where(tuple_(AccessRequest.answered_at, AccessRequest.id) < after)
-    else:
-        query = query.where(AccessRequest.answered_at.is_(None))
-        query = query.order_by(AccessRequest.due_on, AccessRequest.id)
-        if after:
-            place = (after[0].astimezone(OSLO).date(), after[1])
-            query = query.where(tuple_(AccessRequest.due_on, AccessRequest.id) > place)
-    rows = session.scalars(query.limit(wanted.limit + 1)).all()
-    return paginate(
-        rows,
-        wanted.limit,
-        lambda last: cursors.write(last.answered_at or start_of_day(last.due_on), last.id),
+    answered_at = AccessRequest.answered_at
+    query = query.where(answered_at.is_not(None) if wanted.answered else answered_at.is_(None))
+    rows, cursor = moving_lists.page(
+        session,
+        wanted,
+        query,
+        by=answered_at if wanted.answered else AccessRequest.due_on,
+        ids=[AccessRequest.id],
+        moved=moving_lists.written(AccessRequest),
+        limit=wanted.limit,
+        descending=wanted.answered,
     )
+    return [request for (request,) in rows], cursor
 
 
 def list_items(session: Session, request_id: str) -> Sequence[RequestedDocument]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from services.chassis.db import cursors
 from services.chassis.messages import version_of
 from services.chassis.norway import mask_phone
 from services.identity.catalogue.shared_mailboxes import is_shared
@@ -52,12 +51,6 @@ def staff_row(member: StaffMember) -> StaffRow:
         warnings=warnings_of(person.email, mobile_shared=member.mobile_shared),
         version=version_of({"roles": sorted(member.staff.roles)}),
     )
-
-
-def member_cursor(last: FirmUser | StaffMember) -> str:
-    """Return the cursor of the page that follows a member."""
-    key = [last.person.name, last.person.person_id]
-    return cursors.write(*key, *([last.firm.firm_id] if isinstance(last, FirmUser) else []))
 
 
 def warnings_of(email: str, *, mobile_shared: bool = False) -> list[AccountWarning]:

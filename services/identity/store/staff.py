@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from sqlalchemy import Select, delete, exists, func, select, tuple_
+from sqlalchemy import Select, delete, exists, func, select
 from sqlalchemy.orm import Session
 
+from services.chassis.db import moving_lists
 from services.identity.contract.errors import ReleaseNotFound, UserNotFound
-from services.identity.contract.types.enums import StaffRole
-from services.identity.contract.types.users import UserState
+from services.identity.contract.operations.staff import ListStaff
 from services.identity.model.people import Person, PhoneRelease, Staff
 from services.identity.store.users import contains_text, shares_mobile
 
@@ -24,21 +24,9 @@ class StaffMember:
     mobile_shared: bool
 
 
-@dataclass(frozen=True)
-class Filters:
-    """Filters for the staff list."""
-
-    q: str = ""
-    person_id: str = ""
-    role: StaffRole | None = None
-    state: UserState | None = None
-
-
-def page(
-    session: Session, utility: str, wanted: Filters, *, after: list[str] | None, limit: int
-) -> list[StaffMember]:
-    """Return a page of staff ordered by name and id, after the sort key `after`."""
-    query = _staff_query(utility).order_by(Person.name, Person.person_id)
+def page(session: Session, utility: str, wanted: ListStaff) -> tuple[list[StaffMember], str | None]:
+    """Return a page of staff ordered by name and id, and the next cursor."""
+    query = _staff_query(utility)
     if wanted.q:
         query = query.where(contains_text(wanted.q, Person.name, Person.email))
     if wanted.person_id:
@@ -48,10 +36,16 @@ def page(
     if wanted.state:
         locked = Staff.locked_at.is_not(None) | ~Person.active
         query = query.where(locked if wanted.state == "locked" else ~locked)
-    if after:
-        query = query.where(tuple_(Person.name, Person.person_id) > tuple_(*after))
-    rows = session.execute(query.limit(limit)).all()
-    return [StaffMember(person, staff, shared) for person, staff, shared in rows]
+    rows, cursor = moving_lists.page(
+        session,
+        wanted,
+        query,
+        by=Person.name,
+        ids=[Person.person_id],
+        moved=moving_lists.written(Person),
+        limit=wanted.limit,
+    )
+    return [StaffMember(*row) for row in rows], cursor
 
 
 def lock_member(session: Session, person_id: str, utility: str) -> StaffMember:

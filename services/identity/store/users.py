@@ -13,14 +13,13 @@ from sqlalchemy import (
     or_,
     select,
     text,
-    tuple_,
 )
 from sqlalchemy.orm import Session, aliased
 
+from services.chassis.db import moving_lists
 from services.chassis.db.tables import Audit
 from services.identity.contract.errors import UserNotFound
-from services.identity.contract.types.enums import FirmRole
-from services.identity.contract.types.users import UserState
+from services.identity.contract.operations.users import ListUsers
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person
 
@@ -38,17 +37,6 @@ class FirmUser:
     """Whether another account has the same mobile number."""
 
 
-@dataclass(frozen=True)
-class Filters:
-    """Filters for the list of firm users."""
-
-    q: str = ""
-    firm_id: str = ""
-    person_id: str = ""
-    role: FirmRole | None = None
-    state: UserState | None = None
-
-
 def shares_mobile() -> ColumnElement[bool]:
     """Build the SQL condition that another account has the person's mobile number."""
     other = aliased(Person)
@@ -63,11 +51,9 @@ def contains_text(q: str, *columns: SQLColumnExpression[str]) -> ColumnElement[b
     return or_(*(func.folded(column).like(pattern, escape=_ESCAPE) for column in columns))
 
 
-def page(
-    session: Session, utility: str, wanted: Filters, *, after: list[str] | None, limit: int
-) -> list[FirmUser]:
-    """Return a page of firm users ordered by name, id and firm, after the sort key `after`."""
-    query = _users_query(utility).order_by(Person.name, Person.person_id, Membership.firm_id)
+def page(session: Session, utility: str, wanted: ListUsers) -> tuple[list[FirmUser], str | None]:
+    """Return a page of firm users ordered by name, id and firm, and the next cursor."""
+    query = _users_query(utility)
     if wanted.q:
         columns = (Person.name, Person.email, FirmAtUtility.name)
         query = query.where(contains_text(wanted.q, *columns))
@@ -80,11 +66,16 @@ def page(
     if wanted.state:
         locked = Membership.locked_at.is_not(None) | ~Person.active
         query = query.where(locked if wanted.state == "locked" else ~locked)
-    if after:
-        key = tuple_(Person.name, Person.person_id, Membership.firm_id)
-        query = query.where(key > tuple_(*after))
-    rows = session.execute(query.limit(limit)).all()
-    return [FirmUser(person, membership, firm, shared) for person, membership, firm, shared in rows]
+    rows, cursor = moving_lists.page(
+        session,
+        wanted,
+        query,
+        by=Person.name,
+        ids=[Person.person_id, Membership.firm_id],
+        moved=moving_lists.written(Person),
+        limit=wanted.limit,
+    )
+    return [FirmUser(*row) for row in rows], cursor
 
 
 def lock_member(session: Session, person_id: str, firm_id: str, utility: str) -> FirmUser:

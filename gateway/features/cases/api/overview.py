@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import attrgetter
 from typing import Annotated
 
 from fastapi import Query
@@ -11,6 +12,7 @@ from gateway.features.cases.case_export import stream_cases_csv
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import SESSION, WRITES, problems, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
+from gateway.platform.paging import read_whole
 from gateway.platform.session import Caller, SignedIn, access_to
 from services.cases.contract.operations.overview import (
     DropView,
@@ -45,9 +47,9 @@ async def export_cases(
     caller: Annotated[Caller, access_to(ExportCases)], filters: Annotated[CaseFilters, Query()]
 ) -> StreamingResponse:
     requested = ExportCases.model_validate(filters.model_dump())
-    first = await caller.call(requested)  # fail before streaming; later errors abort the download
+    pages = await read_whole(caller, requested, attrgetter("case_id"))
     return StreamingResponse(
-        stream_cases_csv(caller, requested, first),
+        stream_cases_csv(caller, pages),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="saker.csv"'},
     )

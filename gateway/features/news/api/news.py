@@ -22,11 +22,11 @@ router = resource("news")
 async def list_news(
     caller: Public,
     utility: UtilityQuery = None,
-    cursor: Annotated[str, Query(max_length=200)] = "",
+    cursor: Annotated[str, Query(max_length=400)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> NewsList:
     return await caller.call(
-        ListNews(utility=utility or caller.utility, cursor=cursor, limit=limit)
+        ListNews(utility=utility or caller.utility, cursor=cursor, limit=limit).completely()
     )
 
 

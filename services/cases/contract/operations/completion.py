@@ -25,6 +25,7 @@ from services.chassis.messages import (
     Command,
     Confirmable,
     Lines,
+    MovingList,
     Query,
     Versioned,
     firm,
@@ -43,7 +44,7 @@ class GetChecklist(Query[Checklist]):
     case_id: str
 
 
-class ListOwedDocumentation(Query[OwedDocumentations]):
+class ListOwedDocumentation(MovingList, Query[OwedDocumentations]):
     """List cases whose work is complete but whose firm still owes documentation."""
 
     access = firm(scope="cases:read") | staff()
@@ -52,7 +53,7 @@ class ListOwedDocumentation(Query[OwedDocumentations]):
     limit: int = Field(default=25, ge=1, le=50)
 
 
-class ListUncheckedDocumentation(Query[UncheckedDocumentations]):
+class ListUncheckedDocumentation(MovingList, Query[UncheckedDocumentations]):
     """List cases with delivered documentation that awaits review, even if the work is not complete
     (staff).
     """

@@ -8,10 +8,10 @@ from pydantic import Field
 
 from services.cases.contract.types.duties import Duties
 from services.cases.contract.types.moves import ApplicantRequest, FirmMove
-from services.chassis.messages import Lines, Query, firm, staff
+from services.chassis.messages import Lines, MovingList, Query, firm, staff
 
 
-class ListDuties(Query[Duties]):
+class ListDuties(MovingList, Query[Duties]):
     """List the open permit obligations of the firm's or the utility's cases, earliest due first."""
 
     access = firm(scope="cases:read") | staff()

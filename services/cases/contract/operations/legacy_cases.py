@@ -19,6 +19,7 @@ from services.chassis.messages import (
     SAME_VALUES,
     Command,
     Lines,
+    MovingList,
     Nothing,
     OneLine,
     Query,
@@ -64,7 +65,7 @@ class GetLegacyImport(Query[LegacyImport]):
     access = staff("administrator")
 
 
-class ListLegacyRows(Query[LegacyRows]):
+class ListLegacyRows(MovingList, Query[LegacyRows]):
     """List staged import rows, optionally only those with a given problem."""
 
     access = staff("administrator")

@@ -16,7 +16,16 @@ from services.cases.contract.types.orders import (
     Radius,
     WantedTime,
 )
-from services.chassis.messages import Command, Lines, Partial, Query, Versioned, firm, staff
+from services.chassis.messages import (
+    Command,
+    Lines,
+    MovingList,
+    Partial,
+    Query,
+    Versioned,
+    firm,
+    staff,
+)
 from services.chassis.norway import Day
 
 
@@ -65,7 +74,7 @@ class ListOrderDays(Query[OrderDays]):
     """
 
 
-class ListOrders(Query[Orders]):
+class ListOrders(MovingList, Query[Orders]):
     """List the firm's or the utility's orders by time.
 
     Unscheduled orders come first and ignore the date filter.

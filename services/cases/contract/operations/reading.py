@@ -6,7 +6,7 @@ from pydantic import Field
 
 from services.cases.contract.types.case import CasePage, CaseView, Timeline
 from services.cases.contract.types.overview import CaseFilters
-from services.chassis.messages import Query, firm, staff
+from services.chassis.messages import MovingList, Query, firm, staff
 
 
 class GetCase(Query[CaseView]):
@@ -19,12 +19,11 @@ class GetCase(Query[CaseView]):
     case_id: str
 
 
-class ListCases(CaseFilters, Query[CasePage]):
+class ListCases(MovingList, CaseFilters, Query[CasePage]):
     """List the firm's cases, or the utility's case queue."""
 
     access = firm(scope="cases:read") | staff(scope="cases:read")
 
-    cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
     with_total: bool = False
     """Whether to count the cases on all pages."""

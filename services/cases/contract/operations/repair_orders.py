@@ -8,10 +8,10 @@ from pydantic import Field
 
 from services.cases.contract.readers import FIRM_WRITERS, STAFF_READERS
 from services.cases.contract.types.owners import RepairDemand, RepairOrderPage
-from services.chassis.messages import OneLine, Query, firm, staff
+from services.chassis.messages import MovingList, OneLine, Query, firm, staff
 
 
-class ListRepairOrders(Query[RepairOrderPage]):
+class ListRepairOrders(MovingList, Query[RepairOrderPage]):
     """List the open repair orders by deadline, or the ended ones with the latest deadline first."""
 
     access = staff(*STAFF_READERS)

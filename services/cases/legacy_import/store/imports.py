@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import Any, Literal, NamedTuple
 
-from sqlalchemy import Row, delete, func, select, text, tuple_, update
+from sqlalchemy import Row, delete, func, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -23,8 +23,7 @@ from services.cases.model import (
     StagedCase,
 )
 from services.cases.store import case_types, zones
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
+from services.chassis.db import moving_lists
 
 MAX_LISTED = 100
 """Maximum unknown type and status names listed; the next ones appear as these are mapped."""
@@ -210,14 +209,16 @@ def list_page(
         query = query.where(StagedCase.shown_text.is_not(None))
     if wanted.q:
         query = query.where(StagedCase.number.startswith(wanted.q, autoescape=True))
-    if place := cursors.read(wanted.cursor, 2):
-        if not place[0].isdecimal():
-            raise cursors.refused()
-        query = query.where(tuple_(StagedCase.line, StagedCase.number) > (int(place[0]), place[1]))
-    rows = session.scalars(
-        query.order_by(StagedCase.line, StagedCase.number).limit(wanted.limit + 1)
-    ).all()
-    return paginate(rows, wanted.limit, lambda last: cursors.write(str(last.line), last.number))
+    rows, cursor = moving_lists.page(
+        session,
+        wanted,
+        query,
+        by=StagedCase.line,
+        ids=[StagedCase.number],
+        moved=moving_lists.written(StagedCase),
+        limit=wanted.limit,
+    )
+    return [staged for (staged,) in rows], cursor
 
 
 def count_states(session: Session, utility: str) -> dict[str, int]:

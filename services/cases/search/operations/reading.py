@@ -59,7 +59,7 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
     """
     rows, following = search.page(work, request)
     searched_for = ""
-    if request.q and not rows and not request.cursor:
+    if request.q and not rows and (request.is_first_page or not search.count(work, request)):
         nearest = place_words.correct(work.session, work.actor.utility, request.q)
         if nearest.lower() != request.q.lower():
             request = request.model_copy(update={"q": nearest})
@@ -69,7 +69,8 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
     items = [case_row(row, matched.get(row.id, ())) for row in rows]
     total = None
     if request.with_total:
-        total = search.count(work, request) if following or request.cursor else len(items)
+        is_whole = request.is_first_page and not following
+        total = len(items) if is_whole else search.count(work, request)
     return CasePage(items=items, next=following, searched_for=searched_for, total=total)
 
 

@@ -12,6 +12,7 @@ from services.chassis.messages import (
     Confirmable,
     Edit,
     Lines,
+    MovingList,
     OneLine,
     Query,
     firm,
@@ -118,7 +119,7 @@ class ListDocuments(Query[DocumentList]):
     case_id: str
 
 
-class ListJournal(Query[JournalPage]):
+class ListJournal(MovingList, Query[JournalPage]):
     """List journal entries across the utility's cases. For staff with access to cases."""
 
     access = staff(
@@ -141,7 +142,6 @@ class ListJournal(Query[JournalPage]):
 
     Use the `period` view without bounds to search the whole journal.
     """
-    cursor: str = ""
     limit: int = Field(default=50, ge=1, le=100)
 
 

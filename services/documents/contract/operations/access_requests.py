@@ -16,6 +16,7 @@ from services.chassis.messages import (
     Confirmable,
     Edit,
     Lines,
+    MovingList,
     OneLine,
     Query,
     staff,
@@ -50,13 +51,12 @@ class UpdateAccessRequest(Edit[AccessRequestView], AccessRequestDetails):
     request_id: str
 
 
-class ListAccessRequests(Query[AccessRequestPage]):
+class ListAccessRequests(MovingList, Query[AccessRequestPage]):
     """List open access requests by deadline, or answered ones with the latest first."""
 
     access = staff(*ACCESS_READERS)
 
     answered: bool = False
-    cursor: str = ""
     limit: int = Field(default=50, ge=1, le=100)
 
 

@@ -14,14 +14,12 @@ from sqlalchemy import (
     func,
     literal_column,
     select,
-    tuple_,
     union,
 )
 
 from services.cases.contract.case_numbers import full_number, is_case_number
 from services.chassis.clock import OSLO
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
+from services.chassis.db import moving_lists
 from services.chassis.db.work import Work
 from services.chassis.norway import end_of_day, start_of_day
 from services.documents.contract.journals import JournalView
@@ -108,22 +106,17 @@ def select_entries(work: Work, wanted: ListJournal) -> Select[Document, Shieldin
 
 def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str | None]:
     """Return a page of entries visible to the actor, and the next cursor. Raises InvalidRequest."""
-    at = Shielding.ends_at if wanted.view == "ending" else Document.sent_at
-    entries = select_entries(work, wanted)
-    place, last_read = tuple_(at, Document.id), cursors.read_time(wanted.cursor)
-    if wanted.view in {"today", "week", "period"}:
-        entries = entries.order_by(at.desc(), Document.id.desc())
-        entries = entries.where(place < last_read) if last_read else entries
-    else:
-        entries = entries.order_by(at, Document.id)
-        entries = entries.where(place > last_read) if last_read else entries
-    rows = [(*row,) for row in work.session.execute(entries.limit(wanted.limit + 1))]
-
-    def cursor_after(document: Document, shielding: Shielding | None) -> str:
-        ended = shielding.ends_at if wanted.view == "ending" and shielding else document.sent_at
-        return cursors.write(ended or document.created_at, document.id)
-
-    return paginate(rows, wanted.limit, lambda last: cursor_after(last[0], last[1]))
+    is_ending = wanted.view == "ending"
+    return moving_lists.page(
+        work.session,
+        wanted,
+        select_entries(work, wanted),
+        by=Shielding.ends_at if is_ending else Document.sent_at,
+        ids=[Document.id],
+        moved=moving_lists.written(Shielding if is_ending else Document),
+        limit=wanted.limit,
+        descending=wanted.view in {"today", "week", "period"},
+    )
 
 
 def _view_filters(wanted: ListJournal, now: datetime) -> Sequence[ColumnElement[bool]]:

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from services.chassis import ids
 from services.chassis.clock import OSLO
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.norway import end_of_day, start_of_day
@@ -34,22 +32,12 @@ from services.identity.model.people import PhoneRelease
 from services.identity.people.access_changes import edit_staff_position
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold
-from services.identity.people.views import member_cursor, staff_row
+from services.identity.people.views import staff_row
 from services.identity.store import staff
 
 
 def list_staff(request: ListStaff, work: Work) -> StaffPage:
-    wanted = staff.Filters(
-        q=request.q, person_id=request.person_id, role=request.role, state=request.state
-    )
-    found = staff.page(
-        work.session,
-        work.actor.utility,
-        wanted,
-        after=cursors.read(request.cursor, 2),
-        limit=request.limit + 1,
-    )
-    shown, cursor = paginate(found, request.limit, member_cursor)
+    shown, cursor = staff.page(work.session, work.actor.utility, request)
     return StaffPage(items=[staff_row(member) for member in shown], next=cursor)
 
 

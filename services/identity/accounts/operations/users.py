@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from services.chassis.db import cursors
-from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.identity.accounts.rules import ensure_not_self
@@ -22,28 +20,16 @@ from services.identity.contract.types.users import UserPage, UserRow
 from services.identity.people.access_changes import MembershipEditor, edit_firm_membership
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold
-from services.identity.people.views import member_cursor, user_row
+from services.identity.people.views import user_row
 from services.identity.store import staff, users
 
 
 def list_users(request: ListUsers, work: Work) -> UserPage:
     """List users by name. A firm administrator sees only their own firm."""
     actor = work.actor
-    wanted = users.Filters(
-        q=request.q,
-        firm_id=actor.firm_id if actor.audience == "contractor" else request.firm_id,
-        person_id=request.person_id,
-        role=request.role,
-        state=request.state,
-    )
-    found = users.page(
-        work.session,
-        actor.utility,
-        wanted,
-        after=cursors.read(request.cursor, 3),
-        limit=request.limit + 1,
-    )
-    shown, cursor = paginate(found, request.limit, member_cursor)
+    if actor.audience == "contractor":
+        request = request.model_copy(update={"firm_id": actor.firm_id})
+    shown, cursor = users.page(work.session, actor.utility, request)
     return UserPage(items=[user_row(member) for member in shown], next=cursor)
 
 

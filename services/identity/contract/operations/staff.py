@@ -10,6 +10,7 @@ from services.chassis.messages import (
     SAME_VALUES,
     Command,
     Edit,
+    MovingList,
     Nothing,
     OneLine,
     Query,
@@ -29,7 +30,7 @@ from services.identity.contract.types.users import (
 )
 
 
-class ListStaff(Query[StaffPage]):
+class ListStaff(MovingList, Query[StaffPage]):
     """List the utility's staff."""
 
     access = staff("administrator", "auditor")
@@ -38,7 +39,6 @@ class ListStaff(Query[StaffPage]):
     person_id: str = ""
     role: StaffRole | None = None
     state: UserState | None = None
-    cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
 
 

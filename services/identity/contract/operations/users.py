@@ -10,6 +10,7 @@ from services.chassis.messages import (
     SAME_VALUES,
     Command,
     Edit,
+    MovingList,
     Nothing,
     OneLine,
     Query,
@@ -27,7 +28,7 @@ from services.identity.contract.types.users import (
 )
 
 
-class ListUsers(Query[UserPage]):
+class ListUsers(MovingList, Query[UserPage]):
     """List the users of the caller's firm. Staff get the users of `firm_id`, or of all firms."""
 
     access = firm("firm_admin") | staff(*REGISTER_READERS)
@@ -38,7 +39,6 @@ class ListUsers(Query[UserPage]):
     person_id: str = ""
     role: FirmRole | None = None
     state: UserState | None = None
-    cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
 
 

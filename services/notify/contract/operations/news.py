@@ -14,6 +14,7 @@ from services.chassis.messages import (
     Edit,
     Lines,
     Markdown,
+    MovingList,
     OneLine,
     Query,
     staff,
@@ -22,14 +23,13 @@ from services.chassis.norway import PossibleYear
 from services.notify.contract.types.news import NewsList, NewsView
 
 
-class ListNews(Query[NewsList]):
+class ListNews(MovingList, Query[NewsList]):
     """List published news articles (public), or also drafts (editor)."""
 
     access = PUBLIC
 
     utility: str
     drafts: bool = False
-    cursor: str = ""
     limit: int = Field(default=20, ge=1, le=100)
 
 

@@ -12,6 +12,7 @@ from services.chassis.messages import (
     PUBLIC,
     Edit,
     Lines,
+    MovingList,
     Nothing,
     OneLine,
     Query,
@@ -31,14 +32,14 @@ Title = Annotated[str, Field(max_length=150), NoNationalId, OneLine]
 About = Annotated[str, Field(max_length=4000), NoNationalId, Lines]
 
 
-class ListSeminars(Query[SeminarList]):
+class ListSeminars(MovingList, Query[SeminarList]):
     """List upcoming or past seminars (public), or drafts (editor)."""
 
     access = PUBLIC
 
     utility: str
     which: WhichSeminars = "coming"
-    cursor: str = Field(default="", max_length=100)
+    cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=20, ge=1, le=100)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import version_of
 from services.notify.contract.errors import NewsNotFound, SlugTaken, TextMissing
@@ -25,16 +24,9 @@ from services.notify.public_files.rules import ensure_own_pictures, slug_of
 
 def list_news(request: ListNews, work: Work) -> NewsList:
     drafts = request.drafts and is_editor(work.actor, request.utility)
-    rows = articles.list_page(
-        work.session,
-        request.utility,
-        public_at=None if drafts else work.now,
-        cursor=request.cursor,
-        limit=request.limit + 1,
-    )
-    shown, cursor = paginate(rows, request.limit, lambda last: last.slug)
+    rows, cursor = articles.list_page(work.session, request, public_at=None if drafts else work.now)
     return NewsList(
-        items=[_row(row) for row in shown],
+        items=[_row(row) for (row,) in rows],
         next=cursor,
     )
 

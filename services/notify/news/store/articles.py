@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from datetime import datetime
 
 from sqlalchemy import ColumnElement, and_, func, or_, select
 from sqlalchemy.orm import Session
 
+from services.chassis.db import moving_lists
 from services.notify.contract.errors import NewsNotFound
+from services.notify.contract.operations.news import ListNews
 from services.notify.directory.store import utilities_without
 from services.notify.news.model import News
 
@@ -56,18 +58,20 @@ def is_public(at: datetime) -> ColumnElement[bool]:
 
 
 def list_page(
-    session: Session, utility: str, *, public_at: datetime | None, cursor: str, limit: int
-) -> Sequence[News]:
-    """List articles newest first (drafts by creation time); only public ones if `public_at` is
-    given.
-
-    `cursor` is the slug of the last article on the previous page.
-    """
-    dated = func.coalesce(News.published_at, News.created_at)
-    query = select(News).where(News.utility == utility)
+    session: Session, wanted: ListNews, *, public_at: datetime | None
+) -> moving_lists.Page:
+    """List articles newest first, drafts by creation time; with `public_at`, only public ones."""
+    query = select(News).where(News.utility == wanted.utility)
     if public_at is not None:
         query = query.where(is_public(public_at))
-    if cursor:
-        last = select(dated).where(News.utility == utility, News.slug == cursor).scalar_subquery()
-        query = query.where(or_(dated < last, and_(dated == last, News.slug > cursor)))
-    return session.scalars(query.order_by(dated.desc(), News.slug).limit(limit)).all()
+    dated = func.coalesce(News.published_at, News.created_at)
+    return moving_lists.page(
+        session,
+        wanted,
+        query,
+        by=dated,
+        ids=[News.slug],
+        moved=moving_lists.written(News),
+        limit=wanted.limit,
+        descending=True,
+    )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from services.chassis.clock import OSLO
-from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.notify.contract.errors import (
@@ -36,15 +35,8 @@ from services.notify.seminars.store import seminars
 def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
     if request.which == "drafts" and not is_editor(work.actor, request.utility):
         return SeminarList(items=[])
-    found = seminars.list_page(
-        work.session,
-        request.utility,
-        which=request.which,
-        today=work.now.astimezone(OSLO).date(),
-        cursor=request.cursor,
-        limit=request.limit + 1,
-    )
-    shown, cursor = paginate(found, request.limit, lambda last: last.slug)
+    rows, cursor = seminars.list_page(work.session, request, work.now.astimezone(OSLO).date())
+    shown = [seminar for (seminar,) in rows]
     slots = seminars.slots_of(work.session, [each.seminar_id for each in shown])
     return SeminarList(
         items=[views.row(each, slots[each.seminar_id], work.now) for each in shown],

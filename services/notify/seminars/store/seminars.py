@@ -15,13 +15,14 @@ from sqlalchemy import (
     literal,
     or_,
     select,
-    tuple_,
     update,
 )
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session, aliased
 
+from services.chassis.db import moving_lists
 from services.notify.contract.errors import SeminarNotFound
+from services.notify.contract.operations.seminars import ListSeminars
 from services.notify.contract.types.seminars import WhichSeminars
 from services.notify.directory.store import utilities_without
 from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
@@ -155,27 +156,24 @@ def erase_attendee_details(session: Session, before: date) -> int:
     return len(erased.all())
 
 
-def list_page(
-    session: Session, utility: str, *, which: WhichSeminars, today: date, cursor: str, limit: int
-) -> Sequence[Seminar]:
-    """List seminars by date, past ones latest first. `cursor` is the previous page's last slug."""
+def list_page(session: Session, wanted: ListSeminars, today: date) -> moving_lists.Page:
+    """List seminars by date, past ones latest first."""
     chosen: Mapping[WhichSeminars, ColumnElement[bool]] = {
         "coming": and_(_IS_PUBLIC, Seminar.day >= today),
         "held": and_(_IS_PUBLIC, Seminar.day < today, Seminar.called_off_at.is_(None)),
         "drafts": ~_IS_PUBLIC,
     }
-    query = select(Seminar).where(Seminar.utility == utility, chosen[which])
-    place = tuple_(Seminar.day, Seminar.seminar_id)
-    latest_first = which == "held"
-    if last := get(session, utility, cursor):
-        here = tuple_(literal(last.day), literal(last.seminar_id))
-        query = query.where(place < here if latest_first else place > here)
-    order = (
-        (Seminar.day.desc(), Seminar.seminar_id.desc())
-        if latest_first
-        else (Seminar.day, Seminar.seminar_id)
+    query = select(Seminar).where(Seminar.utility == wanted.utility, chosen[wanted.which])
+    return moving_lists.page(
+        session,
+        wanted,
+        query,
+        by=Seminar.day,
+        ids=[Seminar.seminar_id],
+        moved=moving_lists.written(Seminar),
+        limit=wanted.limit,
+        descending=wanted.which == "held",
     )
-    return session.scalars(query.order_by(*order).limit(limit)).all()
 
 
 def list_held_by(

@@ -274,8 +274,9 @@ def test_past_seminars_are_paginated(driver: Driver) -> None:
 
 def test_coming_seminars_continue_after_the_cursor(driver: Driver, seminar: str) -> None:
     later = publish(driver, plan(day=DAY + timedelta(days=1)))
-    rest = driver.request(ListSeminars(utility=UTILITY, cursor=seminar))
-    assert [each.slug for each in rest.items] == [later]
+    first = driver.request(ListSeminars(utility=UTILITY, limit=1))
+    rest = driver.request(ListSeminars(utility=UTILITY, cursor=first.next))
+    assert [each.slug for each in (*first.items, *rest.items)] == [seminar, later]
 
 
 def test_firm_may_add_the_last_free_seats(driver: Driver, seminar: str) -> None:

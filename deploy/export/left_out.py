@@ -3,7 +3,7 @@
 A name is a table, or `table.column`. The column `utility` is in no file, as an export has only one.
 """
 
-SECRET = "A credential or secret link, its hash, or a value that can contain one"  # noqa: S105
+CREDENTIAL = "A credential or secret link, its hash, or a value that can contain one"
 LOGIN = "The state of a login, or of a confirmation or reset that expires"
 SHARED = "Concerns the person or firm at every utility of the site"
 COPY = "A copy of data that another file has"
@@ -16,7 +16,7 @@ PRACTICE = "Practice data"
 _EVERY_DATABASE = {INTERNAL: "alembic_version audit_head ended_session idempotency inbox outbox"}
 _REASONS = {
     "identity": {
-        SECRET: """ansattporten_link calendar_address known_device passkey provider_account
+        CREDENTIAL: """ansattporten_link calendar_address known_device passkey provider_account
             recovery_code screen totp api_key.prefix api_key.secret_hash
             firm_at_utility.confirm_hash invitation.password invitation.token_hash
             person.password""",
@@ -34,7 +34,7 @@ _REASONS = {
         PRACTICE: "practice",
     },
     "cases": {
-        SECRET: "owner_link map_layer.connection",
+        CREDENTIAL: "owner_link map_layer.connection",
         COPY: """case_document disposed_case known_firm known_outage known_person known_utility
             case.lapses_at""",
         DERIVED: """meter_flag place_word published_handling_time case.answers_text
@@ -61,7 +61,7 @@ _REASONS = {
             document.upload_id shielding.apply_at""",
     },
     "notify": {
-        SECRET: """address_subscription.code_hash address_subscription.recipient_key
+        CREDENTIAL: """address_subscription.code_hash address_subscription.recipient_key
             address_subscription.subscription_id delivery.cause delivery.dedup_key delivery.sealed
             delivery.values news_reader.secret webhook.sealed_previous webhook.sealed_secret
             webhook.url""",

@@ -107,7 +107,7 @@ def plant(connection, owner, number, given):
         tables.setdefault(table, {})[f'"{column}"'] = given.get(name, value)
     for table, row in tables.items():
         cursor.execute(
-            f'INSERT INTO "{table}" ({", ".join(row)}) OVERRIDING SYSTEM VALUE '  # noqa: S608
+            f'INSERT INTO "{table}" ({", ".join(row)}) OVERRIDING SYSTEM VALUE '  # noqa: S608 - own schema
             f"VALUES ({', '.join(row.values())})"
         )
 

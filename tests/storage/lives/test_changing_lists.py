@@ -3,6 +3,7 @@
 import csv
 import io
 from collections.abc import Callable
+from functools import partial
 from operator import itemgetter
 from typing import NamedTuple, get_args
 from urllib.parse import urlencode
@@ -121,7 +122,7 @@ class Moving(NamedTuple):
 
 
 def update(table, change, key="id"):
-    return f"UPDATE \"{table}\" SET {change} WHERE {key} = '{{}}'"  # noqa: S608
+    return f"UPDATE \"{table}\" SET {change} WHERE {key} = '{{}}'"  # noqa: S608 - from constants
 
 
 def case_of(item):
@@ -249,7 +250,7 @@ def test_every_order_of_the_cases_returns_one_that_changes(life):
     for sort in get_args(Sort):
         listed = MOVING["/cases"]._replace(query={"sort": sort})
         first, *others = read(life, "/cases", listed)
-        again = read(life, "/cases", listed, lambda first=first: move(life, listed, first))  # noqa: B023
+        again = read(life, "/cases", listed, partial(move, life, listed, first))
         assert ({first, *others}, set(again), again[-1]) == (ids, ids, first), sort
 
 
@@ -303,8 +304,10 @@ def test_the_journal_download_has_each_entry_once_although_they_move(life):
     before = download(life, path, "documents")
 
     def reverse():
-        mirrored = "timestamptz '2027-01-08' - (ends_at - '2027-01-08')"
-        life.town.portal.sql("documents", f"UPDATE shielding SET ends_at = {mirrored}")  # noqa: S608
+        life.town.portal.sql(
+            "documents",
+            "UPDATE shielding SET ends_at = timestamptz '2027-01-08' - (ends_at - '2027-01-08')",
+        )
 
     assert len(before) >= 3
     assert sorted(download(life, path, "documents", reverse)) == sorted(before)

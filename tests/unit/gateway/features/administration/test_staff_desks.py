@@ -14,6 +14,7 @@ from services.cases.contract.types.absences import Absences
 from services.cases.contract.types.case import CasePage
 from services.chassis import clock
 from services.chassis.clock import OSLO
+from services.chassis.messages.paging import COMPLETE
 from services.documents.contract.journals import JournalEntry, JournalPage
 from services.documents.contract.operations import ListJournal, ListLegalBases
 from services.documents.contract.types import DocumentView, LegalBases, ShieldingView
@@ -55,8 +56,10 @@ async def test_journal_download_includes_every_page_of_the_period(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
-    pages = {"": JournalPage(items=[entry()], next="two"), "two": JournalPage(items=[entry()])}
-    bus.answer(ListJournal, lambda asked: pages[asked.cursor])
+    other = entry().document.model_copy(update={"document_id": "other"})
+    first = JournalPage(items=[entry()], next="two")
+    second = JournalPage(items=[entry().model_copy(update={"document": other})])
+    bus.answer(ListJournal, lambda asked: first if asked.is_first_page else second)
     basis = {"code": "B", "restriction": "UO", "reference": "fvl. § 19", "law": "LOV", "title": {}}
     bases = [{**basis, "restriction_title": {}}]
     bus.answer(ListLegalBases, LegalBases.model_validate({"items": bases}))
@@ -71,7 +74,7 @@ async def test_journal_download_includes_every_page_of_the_period(
     assert "fvl. § 19;2026-12-31" in lines[0], "the last day, not the midnight after it"
     asked = [each.request for each in bus.of(ListJournal)][1:]
     output = [(each.view, str(each.since), str(each.until), each.cursor) for each in asked]
-    assert output == [("period", "2026-12-01", "2026-12-07", cursor) for cursor in ("", "two")]
+    assert output == [("period", "2026-12-01", "2026-12-07", each) for each in (COMPLETE, "two")]
 
 
 async def test_next_case_is_the_following_one_that_is_still_waiting(

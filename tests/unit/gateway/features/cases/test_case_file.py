@@ -12,6 +12,7 @@ from httpx import AsyncClient
 
 from gateway.features.cases.case_export import COLUMNS, stream_cases_csv
 from gateway.platform.formats.spreadsheet import BOM, escape_formula
+from gateway.platform.paging import read_whole
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
 from services.cases.contract.operations.deficiencies import GetSubmissions
@@ -23,6 +24,7 @@ from services.cases.contract.types.deficiencies import Submissions
 from services.cases.contract.types.parties import FirmRef
 from services.cases.contract.types.reports import CaseTiming, CaseTimings
 from services.chassis import clock
+from services.chassis.messages.paging import COMPLETE
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, SIGRID, by_cookie, by_token
@@ -64,7 +66,7 @@ def _signed_in(bus: Bus) -> None:
 
 async def test_export_contains_every_page_in_excel_format(client: AsyncClient, bus: Bus) -> None:
     pages = {
-        "": CasePage(
+        COMPLETE: CasePage(
             items=[row("Første", zone_name="Sone nord", expected_by=MIDNIGHT, due_at=AT)],
             next="two",
         ),
@@ -98,7 +100,7 @@ async def test_export_contains_every_page_in_excel_format(client: AsyncClient, b
     assert [line[8] for line in lines[1:]] == ["Sone nord", "Uten sone"], "no codes"
     asked = [call.request for call in bus.of(ExportCases)]
     assert [(each.status, each.sort, each.cursor) for each in asked] == [
-        (["received"], "due", ""),
+        (["received"], "due", COMPLETE),
         (["received"], "due", "two"),
     ]
 
@@ -160,7 +162,7 @@ async def test_failure_during_export_aborts_the_stream() -> None:
     """An error inside the stream ends the connection before the last chunk."""
     bus = Bus()
     bus.answer(GetCaseTimings, CaseTimings(items={}))
-    bus.answer(ExportCases, ServiceUnavailable("cases"))
+    bus.answer(ExportCases, CasePage(items=[row("Første")], next="two"))
     caller = Caller(
         services=bus,  # type: ignore[arg-type]  # fake RPC client
         portal="contractor",
@@ -171,7 +173,8 @@ async def test_failure_during_export_aborts_the_stream() -> None:
         address="",
         device="",
     )
-    lines = stream_cases_csv(caller, ExportCases(), CasePage(items=[row("Første")], next="two"))
+    lines = stream_cases_csv(caller, await read_whole(caller, ExportCases(), lambda x: x.case_id))
+    bus.answer(ExportCases, ServiceUnavailable("cases"))
     assert "Saksnummer" in (await anext(lines)).decode()
     assert "Første" in (await anext(lines)).decode()
     with pytest.raises(ServiceUnavailable):

@@ -94,6 +94,9 @@ def arguments() -> argparse.ArgumentParser:
     restore = commands.add_parser("restore", help="restore a backup; the portal must be stopped")
     restore.add_argument("name", nargs="?", default="", help="the backup's name (default: newest)")
     restore.add_argument("--ignore-current", action="store_true", help="trust nothing newer")
+    export = commands.add_parser("export", help="write a utility's data in open formats")
+    export.add_argument("folder", type=Path, help="a new or empty folder")
+    export.add_argument("--utility", help="the short name of the utility (default: the first)")
     if IN_CHECKOUT:
         for name, purpose in (TEST_COMMANDS | TOOL_COMMANDS).items():
             commands.add_parser(name, help=purpose)
@@ -151,6 +154,7 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
     from deploy.images import trial
     from deploy.local import suite, tools
     from deploy.local.cluster import commands as cluster
+    from deploy.local.export import export
     from deploy.local.up import Options, up
 
     port = port_setting("PORT", DEFAULT_PORT)
@@ -172,6 +176,7 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
         "restore": lambda: tools.restore(
             replace(options, only=("postgres",)), chosen.name, ignore_current=chosen.ignore_current
         ),
+        "export": lambda: export(data, chosen.folder, chosen.utility),
         "set-up": lambda: suite.set_up(data, rest),
         "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,

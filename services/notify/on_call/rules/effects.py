@@ -19,6 +19,7 @@ from services.notify.on_call.rules.roster import (
 Kind = Literal[
     "shift_gained",
     "shift_lost",
+    "all_shifts_lost",
     "shift_unstaffed",
     "override_mismatch",
     "swap_mismatch",
@@ -85,7 +86,10 @@ def _first_changes(old: Sequence[Shift], new: Sequence[Shift]) -> Iterator[Effec
                 first[person] = replace(known, ends_at=change.ends_at)
         if change.taker is None:
             first.setdefault(None, Effect("shift_unstaffed", change.starts_at))
-    yield from first.values()
+    for each in first.values():
+        has_later = any(x.person == each.person and x.ends_at > each.starts_at for x in new)
+        is_last = each.kind == "shift_lost" and not has_later
+        yield replace(each, kind="all_shifts_lost") if is_last else each
 
 
 def _starts(shifts: Sequence[Shift]) -> set[datetime]:

@@ -126,6 +126,7 @@ duty_line:
 rotation_effect:
   shift_gained: "You have {line} from {starts} to {ends}."
   shift_lost: "You no longer have {line} from {starts} to {ends}."
+  all_shifts_lost: "You no longer have {line} from {starts}, or at any later time."
   override_mismatch: "You still cover {starts} to {ends}, but the shift has changed."
   swap_mismatch: "The swap request for {starts} to {ends} no longer matches a shift."
 in_return:

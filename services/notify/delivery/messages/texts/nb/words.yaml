@@ -126,6 +126,7 @@ duty_line:
 rotation_effect:
   shift_gained: "Du har {line} fra {starts} til {ends}."
   shift_lost: "Du har ikke lenger {line} fra {starts} til {ends}."
+  all_shifts_lost: "Du har ikke lenger {line} fra {starts}, og heller ikke senere."
   override_mismatch: "Du er fortsatt vikar fra {starts} til {ends}, men vakten er endret."
   swap_mismatch: "Forespørselen om bytte fra {starts} til {ends} passer ikke lenger med vakten."
 in_return:

@@ -126,6 +126,7 @@ duty_line:
 rotation_effect:
   shift_gained: "Du har {line} frå {starts} til {ends}."
   shift_lost: "Du har ikkje lenger {line} frå {starts} til {ends}."
+  all_shifts_lost: "Du har ikkje lenger {line} frå {starts}, og heller ikkje seinare."
   override_mismatch: "Du er framleis vikar frå {starts} til {ends}, men vakta er endra."
   swap_mismatch: "Førespurnaden om byte frå {starts} til {ends} passar ikkje lenger med vakta."
 in_return:

@@ -43,6 +43,7 @@ answer:
 form:
   error_prefix: 'Error:'
   confirm_questions: Yes, continue anyway
+  questions: Read this before you continue
   unsent_texts: "You wrote:"
   choose: Choose
   optional: (optional)

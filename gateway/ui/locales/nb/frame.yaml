@@ -43,6 +43,7 @@ answer:
 form:
   error_prefix: 'Feil:'
   confirm_questions: Ja, fortsett likevel
+  questions: Les dette før du går videre
   unsent_texts: "Dette skrev du:"
   choose: Velg
   optional: (valgfritt)

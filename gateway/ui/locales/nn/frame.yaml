@@ -43,6 +43,7 @@ answer:
 form:
   error_prefix: 'Feil:'
   confirm_questions: Ja, hald fram likevel
+  questions: Les dette før du går vidare
   unsent_texts: "Dette skreiv du:"
   choose: Vel
   optional: (valfritt)

@@ -6,17 +6,21 @@ from services.chassis.db.work import Work
 from services.notify.contract.types.incidents import IncidentState
 from services.notify.incidents import water
 from services.notify.incidents.colleagues import Officer
+from services.notify.incidents.following import publish_fact
 from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.rules.transitions import STEPS
 from services.notify.incidents.store import incident_log
+from services.notify.outages import areas
 from services.notify.outages import store as outages
+from services.notify.outages.model import Outage
 
 
-def split_off(part: LockedIncident, whole: LockedIncident) -> None:
+def split_off(part: LockedIncident, whole: LockedIncident) -> list[tuple[Outage, Incident]]:
     """Make the report an incident again, with the actor responsible.
 
-    If the water was shut off or announced for both while they were merged, each gets a shut-off.
+    If the water was shut off or announced for both while they were merged, each gets a shut-off,
+    unless its water is back. Returns the outages that changed hands, with their new incident.
     """
     work, row = part.work, part.row
     is_shared = {x: _is_shut_off_since_merge(work, x.row, row) for x in (part, whole)}
@@ -27,15 +31,40 @@ def split_off(part: LockedIncident, whole: LockedIncident) -> None:
         whole.row.facts = {**whole.row.facts, "order_id": ""}
     if row.state != "resolved":
         part.take_over(Officer.requester_of(work))
+    moved = [*_hand_over(work, whole.row, row), *_hand_over(work, row, whole.row)]
     for each, other in ((part, whole), (whole, part)):
-        if water.is_off(work.session, each.row):
-            continue
-        if is_shared[each] and each.row.state != "resolved":
+        is_off = water.is_off(work.session, each.row)
+        is_new = not is_off and is_shared[each] and each.row.state != "resolved"
+        if is_new:
             water.record(work, each.row, is_on=False)
+        if is_new or any(taker is each.row for _, taker in moved):
             each.row.state = "water_off"
             each.note("shut_off", other.row.reference)
-        elif each.row.state == "water_off":
+        elif not is_off and each.row.state == "water_off":
             each.row.state = _logged_state(work, each.row.reference)
+            if each.row.state == "water_off":
+                each.row.state = "water_on"
+                each.note("turn_on")
+    return moved
+
+
+def _hand_over(work: Work, giver: Incident, taker: Incident) -> list[tuple[Outage, Incident]]:
+    """Move the outages that are in force only around the taker's reports."""
+    session, moved = work.session, []
+    around, reports = water.surroundings(session, taker), water.with_parts(session, giver)
+    if around is None or taker.state == "resolved":
+        return []
+    positions = [water.position_of(each) for each in reports]
+    for outage in water.off(session, giver):
+        state = outages.state_of(session, outage.id)
+        has_water = all(at and state.phase_at(*at) == "on" for at in positions)
+        if has_water and areas.encloses(around, state.area):
+            for each in reports:
+                each.outage_ids = [x for x in each.outage_ids if x != outage.id]
+            taker.outage_ids = [*taker.outage_ids, outage.id]
+            publish_fact(work, outage)
+            moved.append((outage, taker))
+    return moved
 
 
 def _is_shut_off_since_merge(work: Work, report: Incident, part: Incident) -> bool:
@@ -49,7 +78,7 @@ def _is_shut_off_since_merge(work: Work, report: Incident, part: Incident) -> bo
             and (not at or each.phase_at(*at) == "off")
         )
         for each in states
-        if each.since and each.phase == "off"
+        if each.since and each.phase == "off" and not (at and each.phase_at(*at) == "on")
     )
 
 

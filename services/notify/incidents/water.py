@@ -116,26 +116,45 @@ def surroundings(session: Session, incident: Incident) -> areas.Area | None:
     return areas.area_of(circles(reports)) if all(map(position_of, reports)) else None
 
 
-def area_of(session: Session, outage: Outage, metres: int = RADIUS_METRES) -> list[areas.Ring]:
-    """Return the circles around the reports of the outage's incidents."""
+def reports_of(session: Session, outage: Outage) -> list[Incident]:
+    """Return the outage's reports, and those merged with them that no other outage has."""
     own = incidents.with_outage(session, outage.id)
-    return circles((x for each in own for x in with_parts(session, each)), metres)
+    others = {x.id for each in own for x in off(session, each)} - {outage.id}
+    area = areas.area_of([ring for x in others for ring in store.state_of(session, x).rings])
+
+    def has_another(report: Incident) -> bool:
+        at = position_of(report)
+        return not others.isdisjoint(report.outage_ids) or bool(at and areas.covers(area, *at))
+
+    merged = dict.fromkeys(x for each in own for x in with_parts(session, each))
+    return [x for x in merged if x in own or not has_another(x)]
+
+
+def area_of(session: Session, outage: Outage, metres: int = RADIUS_METRES) -> list[areas.Ring]:
+    """Return the circles around the outage's reports."""
+    return circles(reports_of(session, outage), metres)
 
 
 def streets_of(session: Session, incident: Incident) -> list[str]:
     """Return the streets of the incident's reports."""
-    addresses = (x.report["place"].get("address", "") for x in with_parts(session, incident))
+    return _streets(with_parts(session, incident))
+
+
+def _streets(reports: Iterable[Incident]) -> list[str]:
+    addresses = (x.report["place"].get("address", "") for x in reports)
     return [each for each in dict.fromkeys(map(areas.street_of, addresses)) if each]
 
 
 def name_of(session: Session, outage: Outage) -> str:
     """Return the affected streets of the outage's incident, or else its reports' or the order's."""
-    for each in incidents.with_outage(session, outage.id):
-        whole = with_parts(session, each)[0]
-        reported = [outage.place] if outage.order_id else streets_of(session, whole)
-        streets = whole.facts.get("streets", "").splitlines() or reported or [whole.reference]
-        return ", ".join(streets)[:MAX_NAME_LENGTH]
-    return outage.place
+    if not (reports := reports_of(session, outage)):
+        return outage.place
+    merged = with_parts(session, reports[0])
+    # A merge pools the affected streets, so they name only an outage that has all the reports.
+    noted = merged[0] if set(merged) <= set(reports) else None
+    affected = noted.facts.get("streets", "").splitlines() if noted else []
+    reported = [outage.place] if outage.order_id else _streets(reports)
+    return ", ".join(affected or reported or [merged[0].reference])[:MAX_NAME_LENGTH]
 
 
 def add_outage(work: Work, incident: Incident) -> Outage:

@@ -14,9 +14,11 @@ from services.notify.outages import areas
 from services.notify.outages import store as outages
 from services.notify.outages.model import Outage
 from services.notify.outages.recording import changing
+from services.notify.public_notices import store as notices
 from services.notify.public_notices import subscribers
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES
+from services.notify.public_notices.situation import Announced
 from services.notify.publishing.release import release, write_text
 from services.notify.publishing.shut_offs import current_notice, new_notice
 
@@ -29,14 +31,40 @@ def part_incident(request: PartIncident, work: Work) -> IncidentRow:
     whole = LockedIncident.load_with_outages(work, request.reference)
     part = LockedIncident.load(work, request.reference, whole=False)
     if part.row.part_of:
-        split_off(part, whole)
+        for outage, taker in split_off(part, whole):
+            if (notice := current_notice(work, outage)) and notice.published_at:
+                left = Announced(notice, outages.state_of(work.session, outage.id))
+                _publish(work, outage, taker, notice, notice, left.name, list(left.shapes))
         for giver, taker in ((whole.row, part.row), (part.row, whole.row)):
             taking = next(iter(water.off(work.session, taker)), None)
-            for giving in water.off(work.session, giver) if taking else ():
+            for giving in water.off(work.session, giver):
                 notice = current_notice(work, giving)
                 if taking and notice and not RULES[notice.kind].ends_matter:
                     _divide(work, notice, (giving, giver), (taking, taker))
+                if notice:
+                    _withdraw(work, notice, giver, taker)
     return part.view()
+
+
+def _withdraw(work: Work, notice: PublicNotice, giver: Incident, taker: Incident) -> None:
+    """Remove what the taker's reports have added to the notice's draft, and void its preview."""
+    session = work.session
+    draft = notices.draft_after(session, notice.notice_id) if notice.published_at else notice
+    if draft is None or RULES[draft.kind].ends_matter:
+        return
+    state = outages.state_of(session, notice.outage_id)
+    own, other = (water.circles(water.with_parts(session, each)) for each in (giver, taker))
+    kept, taken = areas.area_of([*own, *state.shapes]), areas.area_of(other)
+    if state.ended:  # the circles have been merged with the area in force
+        shapes = areas.rings_of(areas.area_of(draft.shapes).difference(taken.difference(kept)))
+    else:
+        drawn = ((x, areas.area_of([x])) for x in draft.shapes)
+        shapes = [x for x, at in drawn if areas.encloses(kept, at) or not areas.encloses(taken, at)]
+    if shapes and (shapes != draft.shapes or not other):
+        streets = set(water.streets_of(session, taker)) - set(water.streets_of(session, giver))
+        streets -= set(areas.names_in(notice.area if notice.published_at else ""))
+        draft.area, draft.shapes = areas.name_without(draft.area, streets), shapes
+    write_text(work, draft)
 
 
 def _divide(
@@ -102,7 +130,7 @@ def _publish(  # noqa: PLR0917 - the notice takes something from each
     notice.kind = like.kind if before else "acute_closure"
     notice.starts_at, notice.ends_at, notice.note = like.starts_at, like.ends_at, like.note
     notice.follows, notice.shapes = before.notice_id if before else None, shapes
-    notice.incident = before.incident if before else incident.reference
+    notice.incident = incident.reference
     with changing(work, outage, "incident", incident.reference) as change:
         change.add_fact("area", shapes=shapes)
     write_text(work, notice)

@@ -83,6 +83,11 @@ def names_in(name: str) -> list[str]:
     return [each.strip() for each in _BETWEEN_NAMES.split(name) if each.strip()]
 
 
+def share_a_name(one: str, other: str) -> bool:
+    """Return whether two areas' names list the same street or place."""
+    return not set(names_in(one.casefold())).isdisjoint(names_in(other.casefold()))
+
+
 def name_without(name: str, others: Iterable[str]) -> str:
     """Return an area's name without the places that `others` list, unless that leaves none."""
     gone = {each.casefold() for other in others for each in names_in(other)}

@@ -33,7 +33,7 @@ class Ending(NamedTuple):
 
     fact: Fact
     area: areas.Area
-    """What it was drawn over, as far as the outage has covered that ever since."""
+    """The area in force that it was drawn over, as far as the outage has covered it ever since."""
 
 
 @dataclass(frozen=True)
@@ -60,6 +60,11 @@ class State:
             area = area.difference(each.area)
         return areas.prepared(area)
 
+    @property
+    def rings(self) -> Sequence[areas.Ring]:
+        """The polygons of `area`."""
+        return areas.rings_of(self.area) if self.ended else self.shapes
+
     def ending_at(self, lat: float, lon: float) -> Fact | None:
         """Return the ending of a part that has this address."""
         return next((x.fact for x in self.ended if areas.covers(x.area, lat, lon)), None)
@@ -78,14 +83,27 @@ class State:
             ended = tuple(x for x in clipped if x.area.area or not x.fact.shapes)
         return replace(self, shapes=shapes or self.shapes, ended=ended)
 
+    def redrawn(self, shapes: Sequence[areas.Ring]) -> State:
+        """Return the state with `shapes` in force. Only the endings that they avoid remain."""
+        if not (shapes and self.ended):
+            return self.with_shapes(shapes)
+        drawn = areas.area_of(shapes)
+        undone = {x.fact.part for x in self.ended if areas.rings_of(x.area.intersection(drawn))}
+        ended = tuple(x for x in self.ended if x.fact.part not in undone)
+        shapes = [*shapes, *(ring for x in ended for ring in areas.rings_of(x.area))]
+        old, new = areas.area_of(self.shapes), areas.area_of(shapes)
+        is_same = areas.encloses(old, new) and areas.encloses(new, old)
+        return replace(self, ended=ended).with_shapes(self.shapes if is_same else shapes)
+
 
 def replay(facts: Iterable[Fact]) -> State:
     """Apply the facts, which are in the order in which they happened."""
     state = State()
     for fact in facts:
         if fact.part and fact.kind == "on":
-            ended = (*state.ended, Ending(fact, areas.area_of(fact.shapes)))
-            state = replace(state, ended=ended).with_shapes(state.shapes)
+            drawn = areas.area_of(fact.shapes)
+            ending = Ending(fact, drawn.intersection(state.area) if state.shapes else drawn)
+            state = replace(state, ended=(*state.ended, ending)).with_shapes(state.shapes)
         elif fact.part:
             state = replace(state, ended=tuple(x for x in state.ended if x.fact.part != fact.part))
         elif fact.kind != "area" and begins_phase(fact, state.since):

@@ -55,9 +55,13 @@ def of_notice(notice: PublicNotice) -> Alert:
     return Alert(notice.notice_id, title, notice.lead, notice.advice, notice.note, mark)
 
 
-def in_force(announced: Announced) -> Alert:
-    """Return the notice with the title of the area in force. A shorter title alone is no news."""
-    title = _corrected(announced.title) if announced.notice.correction else announced.title
+def in_force(announced: Announced, *, is_first: bool = False) -> Alert:
+    """Return the notice with the title of the area in force. A shorter title alone is no news.
+
+    An address's first alert about an outage corrects nothing.
+    """
+    is_corrected = announced.notice.correction and not is_first
+    title = _corrected(announced.title) if is_corrected else announced.title
     return replace(of_notice(announced.notice), title=title)
 
 
@@ -83,7 +87,7 @@ def _for_address(situation: Situation, to: Subscription) -> Alert | None:
     notice, state = situation.notice, situation.state
     last, phase = to.last_sent.get(notice.outage_id or ""), state.phase_at(to.lat, to.lon)
     if phase in ("planned", "off") and not RULES[notice.kind].ends_matter:
-        alert = in_force(situation.own)
+        alert = in_force(situation.own, is_first=last is None)
         here = [x for x in situation.others_named if x.state.phase_at(to.lat, to.lon) == "off"]
         alert = replace(alert, lead=with_others(notice, alert.lead, here))
     elif last in (None, LEFT):

@@ -74,11 +74,11 @@ def times(
     ends_at: datetime | None,
     now: datetime,
     *,
-    of_order: bool = False,
+    is_open: bool = False,
 ) -> tuple[datetime | None, datetime | None]:
     """Validate and return the start and end times that apply to this kind.
 
-    The notice `of_order` needs no end, because its turn-on will give it one. Raises InvalidRequest.
+    A closure that `is_open` needs no end. Raises InvalidRequest.
     """
     rule = RULES[kind]
     start = None if rule.start == "none" else starts_at
@@ -87,7 +87,7 @@ def times(
     end = None if rule.end == "none" else ends_at
     if rule.start == "given" and start is None:
         raise _wrong("starts_at", "missing")
-    if rule.end == "given" and end is None and not (of_order and kind in _CLOSURES):
+    if rule.end == "given" and end is None and not (is_open and kind in _CLOSURES):
         raise _wrong("ends_at", "missing")
     if end and end <= (max(start, now) if start else now):
         raise _wrong("ends_at", "ends_too_early")

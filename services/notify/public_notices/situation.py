@@ -69,6 +69,16 @@ class Board:
         facts = outages.facts_of(self.work.session, [x.outage_id or "" for x in notices])
         return {x.notice_id: Announced(x, replay(facts[x.outage_id or ""])) for x in notices}
 
+    def is_contradicted(self, notice: PublicNotice) -> bool:
+        """Return whether the notice is an ending whose whole area has since been warned again."""
+        rule, at = RULES[notice.kind], notice.published_at
+        if not (rule.ends_matter and notice.shapes and at):
+            return False
+        same = (x for x in self.in_force if RULES[x.notice.kind].outage == rule.outage)
+        later = (x for x in same if (x.notice.published_at or at) > at)
+        warned = areas.area_of([ring for each in later for ring in each.state.rings])
+        return areas.encloses(warned, areas.area_of(notice.shapes))
+
     @cached_property
     def in_force(self) -> list[Announced]:
         """The announced outages that are off, or are planned for this hour."""
@@ -98,7 +108,7 @@ class Situation:
         state = outages.state_of(self.work.session, notice.outage_id)
         if notice.published_at is None and not RULES[notice.kind].ends_matter:
             state = replace(state, ended=()) if notice.extent == "whole" else state
-            state = state.with_shapes(notice.shapes)
+            state = state.redrawn(notice.shapes)
         return Announced(notice, state)
 
     @property

@@ -15,7 +15,7 @@ from services.notify.outages.model import Outage
 from services.notify.outages.recording import changing
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES
-from services.notify.public_notices.situation import Announced
+from services.notify.public_notices.situation import Announced, Situation
 from services.notify.publishing.shut_offs import SCHEDULED, current_notice
 
 
@@ -27,44 +27,44 @@ def set_extent(
     drawn, state = areas.area_of(draft.shapes), shown.state
     if not RULES[draft.kind].ends_matter:
         draft.extent = extent if extent == "whole" else None
-        _restore_ended_parts(draft, drawn, shown)
+        _add_ended_parts(draft, shown)
         return
     is_smaller = bool(draft.shapes and state.shapes) and not areas.encloses(drawn, state.area)
     if draft.correction and is_smaller:
         raise InvalidRequest(errors=[FieldError(field="shapes", code="ended_everywhere")])
     draft.extent = "whole" if draft.correction else extent or ("part" if is_smaller else "whole")
-    is_part = is_smaller and areas.rings_of(drawn.intersection(state.area))
+    if is_smaller and not areas.rings_of(drawn.intersection(state.area)):
+        raise InvalidRequest(errors=[FieldError(field="shapes", code="drawn_outside")])
     is_renamed = draft.area not in (before.area, shown.name)
-    if draft.extent == "part" and state.shapes and not is_part:
+    if draft.extent == "part" and state.shapes and not is_smaller:
         raise InvalidRequest(errors=[FieldError(field="shapes", code="draw_the_part")])
     if draft.extent == "part" and not is_renamed:
         raise InvalidRequest(errors=[FieldError(field="area", code="name_the_part")])
     if extent == "whole" and is_smaller:
         raise InvalidRequest(errors=[FieldError(field="extent", code="drawn_as_part")])
     if draft.extent == "whole" and not draft.correction:
-        error = FieldError(field="", code="ends_whole_area", facts={"area": shown.name})
+        error = FieldError(field="", code="ends_whole_area", facts={"area": before.area})
         work.checks.ask(Question("ends_whole_area", is_renamed and draft.area, error))
         draft.area, draft.shapes = before.area, list(state.shapes)
 
 
-def _restore_ended_parts(draft: PublicNotice, drawn: areas.Area, shown: Announced) -> None:
-    """Give the whole name and area to a draft that retains the area in force, or undoes endings.
+def _add_ended_parts(draft: PublicNotice, shown: Announced) -> None:
+    """Give a draft the outage's whole name, and the ended parts that it names or restores.
 
-    Staff see only the area in force, but the parts that have ended belong to the outage.
+    Staff write the name and area in force. `Announced` hides the parts that remain ended.
     """
-    state = shown.state
-    is_same = areas.encloses(drawn, state.area) and areas.encloses(state.area, drawn)
-    if not state.ended:
-        return
-    if is_same or not draft.shapes:
-        draft.shapes = list(state.shapes)
-    elif draft.extent == "whole":
-        ended = (each.area.difference(drawn) for each in state.ended)
-        draft.shapes = [*draft.shapes, *(ring for each in ended for ring in areas.rings_of(each))]
-    else:
-        return
-    if draft.area == shown.name:
-        draft.area = shown.notice.area
+    state, whole = shown.state, shown.notice.area
+    hidden = [x for x in areas.names_in(whole) if x not in areas.names_in(shown.name)]
+    unnamed = [x for x in hidden if not areas.share_a_name(x, draft.area)]
+    named = ", ".join(x for x in hidden if x not in unnamed)
+    if named and not state.shapes:
+        draft.extent = "whole"  # without a drawing, the parts cannot be restored one by one
+    draft.shapes = list(draft.shapes or state.rings)
+    drawn = areas.area_of(draft.shapes)
+    for each in state.ended:
+        if draft.extent == "whole" or areas.share_a_name(each.fact.part, named):
+            draft.shapes = [*draft.shapes, *areas.rings_of(each.area.difference(drawn))]
+    draft.area = whole if draft.area == shown.name else ", ".join([draft.area, *unnamed])
 
 
 def outage_of(work: Work, draft: PublicNotice) -> Outage:
@@ -108,9 +108,17 @@ def record(work: Work, outage: Outage, notice: PublicNotice) -> None:
             change.add_fact("on", part=notice.area, shapes=notice.shapes)
             return
         is_known = kind == state.phase or (kind, state.phase) == ("planned", "off")
-        is_ending = RULES[notice.kind].ends_matter
-        change.add_fact("area" if is_known else kind, shapes=[] if is_ending else notice.shapes)
-        for each in state.ended if notice.extent == "whole" and not is_ending else ():
-            change.add_fact("undone", part=each.fact.part)
-        if outage.order_id is None and not is_ending:
+        if RULES[notice.kind].ends_matter:
+            change.add_fact("area" if is_known else kind)
+            return
+        after = Situation(work, notice).state
+        remaining = {each.fact.part for each in after.ended}
+        undone = [x.fact.part for x in state.ended if x.fact.part not in remaining]
+        error = FieldError(field="", code="covers_ended_part", facts={"areas": ", ".join(undone)})
+        work.checks.ask(Question("covers_ended_part", notice.extent != "whole" and undone, error))
+        notice.shapes = list(after.shapes)
+        change.add_fact("area" if is_known else kind, shapes=notice.shapes)
+        for part in undone:
+            change.add_fact("undone", part=part)
+        if outage.order_id is None:
             outage.starts_at = notice.starts_at

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import timedelta
-from itertools import pairwise
+from itertools import count, pairwise
 
 import pytest
 
@@ -92,6 +92,8 @@ class Disruption:
     name: str
     houses: set
     ended: set = field(default_factory=set)
+    parts: dict = field(default_factory=dict)
+    """The name of the ending that each house was last in."""
     is_on: bool = False
     matter: str = ""
     incident: str = ""
@@ -108,12 +110,13 @@ class Night:
     def __init__(self, life, monkeypatch):
         self.life, self.portal, self.dice = life, life.town.portal, seeded.generator()
         self.all, self.last, self.is_late, self.parts = [], {}, False, 0
+        self.notes = (f"Merknad {x}" for x in count())
         deliver = self.portal.deliver
         monkeypatch.setattr(
             self.portal, "deliver", lambda x: None if self.is_late and x == "cases" else deliver(x)
         )
         self.call(SetRules(decide_alone=["SAN"]))
-        self.names, self.houses = (f"Felt{x}{y}" for x in "abcdefgh" for y in "abcdefgh"), {}
+        self.names, self.houses = (f"Felt{x}{y}" for x in "abcdefghij" for y in "abcdefghij"), {}
         for house in HOUSES:
             to = (
                 {"mobile": f"+479990005{house // 2}"}
@@ -225,10 +228,33 @@ class Night:
             it.reports[-1].is_shared = True
             self.warn(it)
 
+    def merge_draft_and_split(self, it):
+        """Split a report off before the draft that extends the notice to it is published."""
+        if all(each.house in it.houses for each in it.reports):
+            report = self.report(it, self.dice.choice(HOUSES), next(self.names))
+            draft = self.call(notices.DraftIncidentNotice(reference=it.incident))
+            self.call(PartIncident(reference=it.reports.pop().reference))
+            assert not self.call(GetIncident(reference=report.reference)).is_water_off
+            if draft.published_at is None:
+                self.release(it, self.shown(draft.notice_id))
+
     def splittable(self, it):
         """Return the merged reports that have no water, and that would not take every house."""
         shared = (x for x in it.reports[1:] if x.is_shared and x.house in it.affected)
-        return [each for each in shared if it.affected - self.taken_by(each, it)]
+        return [x for x in shared if it.affected - self.taken_by(x, it) and self.stays(it, x)]
+
+    def stays(self, it, report):
+        """Return whether the outage is sure to stay with the incident that the report leaves."""
+        others = {x.house for x in it.reports if x is not report}
+        return others - it.ended or it.affected - near(report.house)
+
+    def with_water(self, it):
+        return [x for x in it.reports[1:] if x.house in it.ended and self.stays(it, x)]
+
+    def split_with_water(self, it):
+        it.reports.remove(report := self.dice.choice(self.with_water(it)))
+        self.call(PartIncident(reference=report.reference))
+        assert not self.call(GetIncident(reference=report.reference)).is_water_off
 
     def taken_by(self, report, it):
         return near(report.house) - near(*(x.house for x in it.reports if x is not report))
@@ -249,6 +275,7 @@ class Night:
     def end_part(self, it):
         part, self.parts = self.some(it.affected, len(it.affected) - 1), self.parts + 1
         it.ended |= part
+        it.parts |= dict.fromkeys(part, f"Del {self.parts}")
         shapes = self.drawn(part | (self.some(HOUSES, 6) - it.affected))
         ending = {"kind": KINDS[it.kind][1], "area": f"Del {self.parts}", "extent": "part"}
         latest = self.shown(it.matter).notice_id
@@ -257,9 +284,19 @@ class Night:
         self.release(it, draft)
 
     def correct(self, it):
-        it.houses = self.some(HOUSES, 9)
-        it.ended &= it.houses
-        self.follow(it, KINDS[it.kind][0], it.houses, correction=True)
+        """Draw the area in force. The portal says which endings the margins left untouched."""
+        drawn, ended = self.some(HOUSES, 9), it.ended
+        it.houses, it.ended = drawn, set()
+        self.follow(it, KINDS[it.kind][0], drawn, correction=True)
+        remaining = self.shown(it.matter).desk.ended_parts
+        it.ended = {x for x in ended - drawn if it.parts[x] in remaining}
+        it.houses = drawn | it.ended
+
+    def correct_only_the_note(self, it):
+        latest = self.shown(it.matter)
+        content = {"kind": latest.kind, "area": it.name, "note": {"nb": next(self.notes)}}
+        request = notices.WritePublicNotice(**content, follows=latest.notice_id, correction=True)
+        self.release(it, self.call(request))
 
     def undo_parts(self, it):
         it.ended = set()
@@ -315,12 +352,14 @@ class Night:
                 self.undo_turn_on
             ] * bool(it.turn_on)
         return [
-            *(self.correct, self.end_by_notice),
+            *(self.correct, self.correct_only_the_note, self.end_by_notice),
+            *[self.merge_draft_and_split] * bool(it.incident and not it.ended),
             *[self.end_part] * 3 * (len(it.affected) > 1),
             *[self.undo_parts] * bool(it.ended),
             *[self.end_by_step, self.estimate_an_end_that_passes] * bool(it.incident),
             *[self.merge_and_extend] * 2 * bool(it.incident),
             *[self.split] * 4 * bool(it.incident and self.splittable(it)),
+            *[self.split_with_water] * 4 * bool(it.incident and self.with_water(it)),
             *[self.end_by_order] * 2 * bool(it.shut_off),
             *[self.undo_shut_off] * bool(it.shut_off and not it.turn_on),
             *[self.turn_on_and_off_before_the_crews_report_arrives]

@@ -34,17 +34,19 @@ from services.identity.contract.operations.staff import ChangeStaffRoles
 from services.identity.contract.operations.utilities import DescribeUtility
 from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.public_notices import (
+    GetPublicNotice,
     PublishPublicNotice,
     WritePublicNotice,
 )
 from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.roster import SetRotation
 from tests.storage.lives.life import DAYS
+from tests.storage.lives.night import squares
 from tests.storage.lives.other_cases import PLACE, TO, days
 from tests.storage.lives.project import REVERSAL
 from tests.storage.lives.test_holdings import hire
 from tests.storage.lives.test_water_left_off import publish, reported
-from tests.storage.lives.town import ORGNRS, ROLES
+from tests.storage.lives.town import ORGNRS, ROLES, UTILITY
 from tests.support.attentive import SURE
 
 
@@ -280,6 +282,20 @@ def ends_whole_area(life):
         yield WritePublicNotice(kind="water_back", area=area, follows=first.notice_id)
 
 
+def covers_ended_part(life):
+    whole = {"kind": "acute_closure", "area": "Havna", "shapes": squares({0, 2, 4})}
+    first = life.call("staff", WritePublicNotice(**whole))
+    publish(life, first)
+
+    def follow(**content):
+        found = life.call("staff", GetPublicNotice(utility=UTILITY, notice_id=first.notice_id))
+        return life.call("staff", WritePublicNotice(**content, follows=found.items[0].notice_id))
+
+    for area, house in (("Kaia", 0), ("Bryggen", 2)):
+        publish(life, follow(kind="water_back", area=area, shapes=squares({house})))
+        yield PublishPublicNotice(notice_id=follow(**whole, correction=True).notice_id)
+
+
 def about_reports(life, **place):
     incident = ""
     for _ in range(2):
@@ -395,7 +411,7 @@ QUESTIONS = [
     *(unread_message, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
     *(not_in_order, water_stays_off, who_turns_on, document_not_sent, dispensation_open),
     *(meter_in_doubt, meter_answer, meter_job_repeated, already_announced, items_withheld),
-    *(ends_whole_area, reports_without_position, reports_outside),
+    *(ends_whole_area, covers_ended_part, reports_without_position, reports_outside),
 ]
 
 

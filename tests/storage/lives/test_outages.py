@@ -18,6 +18,7 @@ from services.notify.contract.operations.reporting import FollowReport, WriteDow
 from services.notify.contract.types.public_notices import Corner
 from tests.storage.lives.night import HOUSES, Disruption, Night, near, position, squares
 from tests.storage.lives.town import UTILITY
+from tests.support.attentive import sure
 
 
 @pytest.mark.parametrize("number", range(int(os.environ.get("LIVES", "6"))))
@@ -35,8 +36,9 @@ def test_an_advisory_is_extended_to_a_house_that_a_lifting_was_drawn_over(life, 
     night.all = [it]
     night.publish(it, "boil_water", it.houses)
     night.check_subscribers()
-    with pytest.raises(RemoteRefusal, match="InvalidRequest"):
+    with pytest.raises(RemoteRefusal) as refusal:
         night.follow(it, "boil_water_lifted", {3}, area="Utenfor", extent="part")
+    assert [each.code for each in refusal.value.errors] == ["drawn_outside"]
     lifting = {"kind": "boil_water_lifted", "area": "Øvre", "shapes": squares({1, 2})}
     draft = night.call(notices.WritePublicNotice(**lifting, follows=it.matter))
     assert night.shown(draft.notice_id).desk.subscribers == 1
@@ -44,7 +46,7 @@ def test_an_advisory_is_extended_to_a_house_that_a_lifting_was_drawn_over(life, 
     night.release(it, draft)
     night.check_subscribers()
     it.houses = {0, 1, 2}
-    night.follow(it, "boil_water", it.houses, correction=True)
+    night.follow(it, "boil_water", it.affected, correction=True)
     night.check_subscribers()
 
 
@@ -284,3 +286,147 @@ def test_a_second_shut_off_has_neither_the_first_ones_estimate_nor_its_note(life
 
     latest = night.call(notices.GetPublicNotice(utility=UTILITY, notice_id=it.matter)).items[0]
     assert (latest.kind, latest.ends_at, latest.note) == ("acute_closure", None, {})
+
+
+def lifted_in_nedre(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("advisory", "Øvre, Nedre", {0, 4})
+    night.all = [it]
+    night.publish(it, "boil_water", it.houses, note={"nb": "Prøver tas"})
+    night.check_subscribers()
+    it.ended = {4}
+    night.follow(it, "boil_water_lifted", {4}, area="Nedre", extent="part")
+    night.check_subscribers()
+    return night, it
+
+
+@pytest.mark.parametrize(
+    ("name", "drawn", "extent", "is_asked", "heading", "warned"),
+    [
+        ("Øvre, Nedre", {0, 4}, None, True, "Øvre, Nedre", {0, 4}),
+        ("Øvre, Nedre", {0}, None, True, "Øvre, Nedre", {0, 4}),
+        ("Øvre, Ny", {0, 2}, "whole", False, "Øvre, Ny, Nedre", {0, 2, 4}),
+        ("Øvre, Ny", {0, 2}, None, False, "Øvre, Ny", {0, 2}),
+    ],
+)
+def test_a_correction_applies_where_it_is_drawn_or_named(  # noqa: PLR0917 - the table's columns
+    life, monkeypatch, name, drawn, extent, is_asked, heading, warned
+):
+    night, it = lifted_in_nedre(life, monkeypatch)
+    content = {"kind": "boil_water", "area": name, "shapes": squares(drawn), "extent": extent}
+    latest = night.shown(it.matter).notice_id
+    draft = night.call(notices.WritePublicNotice(**content, follows=latest, correction=True))
+    if is_asked:
+        with pytest.raises(RemoteRefusal) as refusal:
+            night.call(notices.PublishPublicNotice(notice_id=draft.notice_id, alone_because="Natt"))
+        assert [x.code for x in refusal.value.errors] == ["covers_ended_part"]
+    it.name, it.houses, it.ended = heading, warned, set()
+    night.release(it, draft)
+
+    assert night.on_map(it) == warned
+    assert night.shown(it.matter).desk.ended_parts == ([] if 4 in warned else ["Nedre"])
+    titles = {night.houses[to]: values["title"] for to, values in night.new_alerts()}
+    for house in warned - {0}:
+        assert titles[house] == f"{'Rettet: ' * (house == 4)}Kok vannet: {heading}"
+
+
+@pytest.mark.parametrize(
+    ("area", "heading"), [("Alt", "Les dette før du går videre"), ("", "Noen av feltene må rettes")]
+)
+def test_a_question_is_not_shown_as_an_error(life, monkeypatch, area, heading):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
+    night.publish(it, "acute_closure", it.houses)
+    path = f"/driftsmeldinger/ny?etter={it.matter}&slag=water_back"
+    assert f"<h2>{heading}" in life.town.post(path, {"kind": "water_back", "area": area}).text
+
+
+def test_a_correction_retains_what_it_omits(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
+    said = {"ends_at": clock.now() + timedelta(hours=2), "note": {"nb": "Siste skjøt"}}
+    night.publish(it, "acute_closure", it.houses, **said)
+    first, content = night.shown(it.matter), {"kind": "acute_closure", "area": "Veien"}
+    night.release(
+        it, night.call(notices.WritePublicNotice(**content, follows=it.matter, correction=True))
+    )
+    fields = {"shapes", "starts_at", "ends_at", "note"}
+    assert night.shown(it.matter).model_dump(include=fields) == first.model_dump(include=fields)
+
+
+def test_an_ending_gets_the_name_that_the_question_gave(life, monkeypatch):
+    night, it = lifted_in_nedre(life, monkeypatch)
+    latest = night.shown(it.matter).notice_id
+    lifting = notices.WritePublicNotice(kind="boil_water_lifted", area="Alt", follows=latest)
+    with pytest.raises(RemoteRefusal) as refusal:
+        night.call(lifting)
+    assert night.call(sure(lifting)).area == refusal.value.errors[0].facts["area"]
+
+
+@pytest.mark.parametrize("back", [0, 1])
+def test_a_split_leaves_no_outage_with_a_report_whose_water_is_back(life, monkeypatch, back):
+    night, both = Night(life, monkeypatch), Disruption("closure", "Nedre, Øvre", near(0, 5))
+    reports = [night.report(both, 0, "Nedre"), night.report(both, 5, "Øvre")]
+    night.all = [both]
+    night.step(both, "shut_off")
+    night.warn(both)
+    night.check_subscribers()
+    wet, dry = reports[back], reports[1 - back]
+    both.ended = near(wet.house)
+    around = squares({wet.house}, lambda: 2.4)
+    night.follow(both, "water_back", (), shapes=around, area=wet.street, extent="part")
+    night.check_subscribers()
+    night.call(PartIncident(reference=reports[1].reference))
+
+    found = night.call(GetIncident(reference=wet.reference))
+    assert (found.is_water_off, found.is_unannounced) == (False, False)
+    assert found.state != "water_off"
+    [notice] = night.call(GetIncident(reference=dry.reference)).notices
+    rest = Disruption("closure", dry.street, near(dry.house), incident=dry.reference)
+    rest.matter, night.all = notice.notice_id, [rest]
+    asked = night.call(notices.DraftIncidentNotice(reference=dry.reference))
+    assert asked.notice_id == notice.notice_id
+    night.check_pages()
+    night.end_by_step(rest)
+    night.check_subscribers()
+    assert night.call(notices.ListOutages()).items == []
+
+
+def test_a_split_takes_its_report_out_of_the_draft_that_extends_a_notice(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("closure", "Nedre", near(0))
+    night.all = [it]
+    night.report(it)
+    night.step(it, "shut_off")
+    night.warn(it)
+    other = night.report(it, 5, "Øvre")
+    draft = night.call(notices.DraftIncidentNotice(reference=it.incident))
+    night.call(PartIncident(reference=other.reference))
+    on = {"notice_id": draft.notice_id, "version_token": draft.desk.version_token}
+    with pytest.raises(RemoteRefusal, match="Outdated"):
+        night.call(notices.PublishPublicNotice(**on))
+    night.release(it, night.shown(draft.notice_id))
+    night.check_pages()
+    night.check_subscribers()
+
+
+@pytest.mark.parametrize("is_announced", [True, False])
+def test_merged_shut_offs_are_each_announced_around_their_reports(life, monkeypatch, is_announced):
+    night = Night(life, monkeypatch)
+    night.all = [Disruption("closure", "Nedre", near(0)), Disruption("closure", "Øvre", near(5))]
+    first, second = night.all
+    for it, house in ((first, 0), (second, 5)):
+        night.report(it, house)
+        night.step(it, "shut_off")
+    if is_announced:
+        night.warn(first)
+    night.call(JoinIncidents(reference=second.incident, into=first.incident))
+    for it in night.all[is_announced:]:
+        night.warn(it)
+    assert [night.on_map(it) for it in night.all] == [near(0), near(5)]
+    night.check_pages()
+
+
+def test_the_front_page_drops_an_ending_when_its_area_is_warned_again(life, monkeypatch):
+    night, it = Night(life, monkeypatch), Disruption("advisory", "Gata", {0})
+    night.publish(it, "boil_water", (), shapes=squares({0}))
+    night.end_by_notice(it)
+    assert "Vannet er trygt igjen" in life.town.shown("/", "public")
+    night.publish(Disruption("advisory", "Gata", {0}), "boil_water", (), shapes=squares({0}))
+    assert "Vannet er trygt igjen" not in life.town.shown("/", "public")

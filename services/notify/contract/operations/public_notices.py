@@ -70,6 +70,7 @@ class WritePublicNotice(Command[PublicNoticeView], Versioned, Partial):
     follows: str = ""
     """The published notice that this one follows up or corrects; ignored for an existing draft."""
     correction: bool = False
+    """A correction retains the shapes, times and note that it omits."""
     incident: str = Field(default="", max_length=20)
     """The incident that the notice is about, when it is not a follow-up to another notice."""
     kind: PublicNoticeKind
@@ -96,7 +97,7 @@ class DraftIncidentNotice(Command[PublicNoticeView]):
     If reports were merged in after the notice was published, the draft extends it to them. If the
     notice covers them already, the reply is that notice.
 
-    Raises IncidentNotFound, and PublicNoticeOvertaken unless it has an unannounced outage.
+    Raises IncidentNotFound, and PublicNoticeOvertaken unless its water is off.
     """
 
     access = staff(*NOTICE_AUTHORS)

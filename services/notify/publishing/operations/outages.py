@@ -52,13 +52,16 @@ def list_outages(_request: ListOutages, work: Work) -> CurrentOutages:
 def draft_incident_notice(request: DraftIncidentNotice, work: Work) -> PublicNoticeView:
     store.lock(work.session, work.actor.utility)
     session, incident = work.session, LockedIncident.load(work, request.reference).row
-    outage = next(iter(water.unannounced(work, incident)), None)
+    unannounced = water.unannounced(work, incident)
+    outage = next(iter(unannounced or water.off(session, incident)), None)
     if outage is None:
         raise PublicNoticeOvertaken
     for report in water.with_parts(session, incident):
         if (at := request.positions.get(report.reference)) and not water.position_of(report):
             report.located = at.model_dump()
     draft, name = current_notice(work, outage), water.name_of(session, outage)
+    if draft and not unannounced:
+        return notice_view(work, draft, draft.published_at is not None, work.actor)
     if draft and draft.published_at and not RULES[draft.kind].ends_matter and not draft.shown_until:
         draft = _extension(work, outage, incident, draft)
         return notice_view(work, draft, draft.published_at is not None, work.actor)
@@ -92,8 +95,9 @@ def _extension(
         known = latest.area.casefold()
         streets = [x for x in water.streets_of(session, incident) if x.casefold() not in known]
         name = ", ".join([latest.area, *streets])[: water.MAX_NAME_LENGTH]
-        shapes = [*store.state_of(session, outage.id).shapes, *water.circles(unwarned)]
-        _redraw(work, draft, name, shapes)
+        state = store.state_of(session, outage.id)
+        extended = state.with_shapes([*state.shapes, *water.circles(unwarned)])
+        _redraw(work, draft, name, list(extended.rings))
         session.add(draft)
     return draft
 

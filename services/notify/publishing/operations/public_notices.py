@@ -45,7 +45,7 @@ from services.notify.outages import store as outages
 from services.notify.public_notices import approval, store
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES, fits, times
-from services.notify.public_notices.situation import Board
+from services.notify.public_notices.situation import Board, Situation
 from services.notify.publishing import notice_facts
 from services.notify.publishing.notice_views import notice_view
 from services.notify.publishing.release import chain_of, release, write_text
@@ -66,6 +66,8 @@ def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices
     reader = work.actor if writes else None
     shown, cursor = paginate(found, request.limit, lambda last: last[0].notice_id)
     board = Board(work, request.utility)
+    if request.which == "holding":
+        shown = [each for each in shown if not board.is_contradicted(each[0])]
     items = [notice_view(work, row, holds, reader, board=board) for row, holds in shown]
     return PublicNotices(items=items, next=cursor)
 
@@ -106,13 +108,19 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     InvalidRequest for invalid times.
     """
     draft = _draft(work, request.notice_id) if request.notice_id else _new_draft(request, work)
+    before = _published(work, draft.follows) if draft.follows else None
     if request.notice_id:
         shapes = [[Corner(**each) for each in shape] for shape in draft.shapes]
         is_default = RULES[draft.kind].ends_matter and draft.extent == "whole"
         request = request.over(draft, shapes=shapes, extent=None if is_default else draft.extent)
     elif request.incident:
         draft.incident = find_incident(work, request.incident).reference
-    before = _published(work, draft.follows) if draft.follows else None
+    if before and request.correction and not request.notice_id:
+        shapes = [[Corner(**at) for at in x] for x in Situation(work, before).own.shapes]
+        end = before.ends_at if before.ends_at and before.ends_at > work.now else None
+        request = request.over(
+            shapes=shapes, starts_at=before.starts_at, ends_at=end, note=before.note
+        )
     if not fits(request.kind, before.kind if before else None, correction=draft.correction):
         raise PublicNoticeMisplaced
     start = request.starts_at
@@ -120,7 +128,7 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     if incident and start is None and request.kind == "acute_closure":
         start = water.shut_off_at(work.session, incident)
     starts_at, ends_at = times(
-        request.kind, start, request.ends_at, work.now, of_order=bool(draft.order_id)
+        request.kind, start, request.ends_at, work.now, is_open=_is_open(work, draft)
     )
     draft.kind, draft.area, draft.starts_at, draft.ends_at = (
         request.kind,
@@ -156,7 +164,7 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
             raise SecondPersonNeeded
         facts = {"kind": draft.kind, "reason": request.alone_because}
         work.record("public_notice_released_alone", chain=chain_of(draft), facts=facts)
-    times(draft.kind, draft.starts_at, draft.ends_at, work.now, of_order=bool(draft.order_id))
+    times(draft.kind, draft.starts_at, draft.ends_at, work.now, is_open=_is_open(work, draft))
     before = _published(work, draft.follows) if draft.follows else None
     if before and before.followed_at is not None:
         raise PublicNoticeOvertaken
@@ -172,6 +180,12 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
         _ask_about_reports(work, water.unwarned(work.session, unseen[0]))
     release(work, draft, before, outage)
     return notice_view(work, draft, draft.followed_at is None, work.actor)
+
+
+def _is_open(work: Work, draft: PublicNotice) -> bool:
+    """Return whether the end may be unknown: a turn-on will give it, or the water is still off."""
+    is_off = draft.correction and outages.state_of(work.session, draft.outage_id).phase == "off"
+    return is_off or bool(draft.order_id)
 
 
 def _ask_about_duplicates(work: Work, draft: PublicNotice, reference: str) -> None:

@@ -154,7 +154,8 @@ def test_alerts_wait_for_the_morning_unless_urgent_or_too_late(driver: Driver) -
     assert "Tidlig" in early
     set_time(driver, at(4, 7))
     (sms,) = texts(driver)
-    assert "Rettet: Vannet blir stengt: Rettet torsdag" in sms
+    assert "Vannet blir stengt: Rettet torsdag" in sms
+    assert "Rettet:" not in sms
 
 
 def test_large_area_is_queued_gradually_and_stops_when_superseded(driver: Driver) -> None:

@@ -33,7 +33,8 @@ def lock_feeds(session: Session, keys: Collection[FeedKey]) -> dict[FeedKey, Fee
     """Lock and return the given feeds, creating those that do not exist."""
     if not keys:
         return {}
-    starts = {utility: restores.floor(session, series(utility)) for utility in dict(keys)}
+    utilities = {utility for utility, _ in keys}
+    starts = {utility: restores.floor(session, series(utility)) for utility in utilities}
     rows = [
         {"utility": utility, "reader": reader, "last_id": "", "purged_id": ""}
         | dict.fromkeys(("last", "purged"), starts[utility])

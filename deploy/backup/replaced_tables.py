@@ -28,9 +28,18 @@ _LOGINS = "'code_issued', 'session_opened', 'session_ended', 'stepped_up', 'logi
 _OF_CHANGED_PERSON = f"person_id IN {_audited('person', f'tag NOT IN ({_LOGINS})')}"
 _CHANGED_CASES = f'(SELECT id FROM "case" WHERE {_since("updated_at")} UNION {_audited("case")})'
 _OF_CHANGED_CASE = f"case_id IN {_CHANGED_CASES}"
+_SHIELDED = "(SELECT document_id FROM shielding WHERE shielded_at > %(since)s)"
 _CHANGED_DOCUMENT = (
-    f"{_since('created_at', 'sent_at', 'amended_at', 'removed_at')} "
-    "OR id IN (SELECT document_id FROM shielding WHERE shielded_at > %(since)s)"
+    f"{_since('created_at', 'sent_at', 'amended_at', 'removed_at')} OR id IN {_SHIELDED}"
+)
+_CHANGED_NOTICE = f"published_at IS NOT NULL AND ({_since('published_at', 'followed_at')})"
+_OF_CHANGED_INCIDENT = (
+    f"reference IN (SELECT reference FROM incident_entry WHERE {_since('at')} "
+    f"UNION {_audited('incident')})"
+)
+_CHANGED_OUTAGES = (
+    f"(SELECT outage_id FROM public_notice WHERE {_CHANGED_NOTICE} "
+    f"UNION SELECT unnest(outage_ids) FROM incident WHERE {_OF_CHANGED_INCIDENT})"
 )
 _HIDING = "tag = 'imported_texts_chosen'"
 _AUDIT = {"audit": _NEW_ENTRY}
@@ -60,7 +69,8 @@ CHANGES: dict[str, dict[str, str]] = {
         **_AUDIT,
         "case": f"id IN {_CHANGED_CASES}",
         **dict.fromkeys(("case_history", "case_message", "fee_line"), _since("at")),
-        **dict.fromkeys(("case_party", "case_document", "work_order"), _OF_CHANGED_CASE),
+        **dict.fromkeys(("case_party", "case_document"), _OF_CHANGED_CASE),
+        **dict.fromkeys(("owner_link", "work_order"), _OF_CHANGED_CASE),
         "meter_swap": (
             f'{_OF_CHANGED_CASE} OR case_id NOT IN (SELECT id FROM "case") '
             "OR (utility, export) IN "
@@ -75,6 +85,7 @@ CHANGES: dict[str, dict[str, str]] = {
         "document": _CHANGED_DOCUMENT,
         "case_access": f"case_id IN (SELECT case_id FROM document WHERE {_CHANGED_DOCUMENT})",
         "shielding": "shielded_at > %(since)s AND lifted_at IS NULL",
+        **dict.fromkeys(("record_sheet", "letter_job"), f"document_id IN {_SHIELDED}"),
         "entry_correction": _since("at"),
         "archive_entry": _since("queued_at", "filed_at"),
         "disposal": _since("disposed_at"),
@@ -83,11 +94,13 @@ CHANGES: dict[str, dict[str, str]] = {
     },
     "notify": {
         **_AUDIT,
-        "public_notice": _since("published_at"),
+        "public_notice": _CHANGED_NOTICE,
+        **dict.fromkeys(("incident", "incident_entry"), _OF_CHANGED_INCIDENT),
+        "shut_off": f"order_id IN {_CHANGED_OUTAGES}",
+        "outage_fact": f"outage_id IN {_CHANGED_OUTAGES}",
         "delivery": _since("updated_at"),
         "news": _since("updated_at"),
         "news_reader": _since("ended_at"),
-        "incident_entry": "kind = 'remove_photo' AND at > %(since)s",
         **dict.fromkeys(("webhook", "address_subscription"), _ALL),
     },
 }

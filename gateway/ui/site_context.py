@@ -7,7 +7,7 @@ still show the emergency number.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -47,7 +47,7 @@ class SiteContext:
     contacts: list[ContactPoint]
     utilities: list[UtilityView]
     opening_unset: bool = False
-    lost_period: LostPeriod | None = None
+    lost_periods: Sequence[LostPeriod] = ()
 
     @property
     def is_opening(self) -> bool:
@@ -178,7 +178,7 @@ class SiteContextCache:
             contacts.items,
             utilities.items,
             notices.opening_unset,
-            utilities.lost_period,
+            utilities.lost_periods,
         )
 
     async def _request_utilities(self) -> Utilities:

@@ -42,6 +42,7 @@ from services.cases.owners.plugin import Owners
 from services.cases.repair_orders import sweeps as repair_orders_sweeps
 from services.cases.repair_orders.plugin import RepairOrders
 from services.cases.reports import sweeps as reports_sweeps
+from services.cases.restores.reactions import on_restore_reviewed
 from services.cases.restores.startup import apply_restores
 from services.cases.search import sweeps as search_sweeps
 from services.cases.shielding import reactions as shielding
@@ -148,6 +149,7 @@ class CasesService:
     on_session_ended = listen(identity.on_session_ended, ahead=True)
     on_utility_configured = listen(identity.on_utility_configured)
     on_disposal_ordered = listen(disposal.on_disposal_ordered)
+    on_restore_reviewed = listen(on_restore_reviewed)
     on_practice_erased = listen(identity.on_practice_erased)
     on_incident_water_changed = listen(incident_water.on_incident_water_changed)
     on_outage_fact_recorded = listen(incident_water.on_outage_fact_recorded)

@@ -32,7 +32,7 @@ VOCABULARIES: Mapping[str, tuple[str, ...]] = {
     "portal": ("portal.",),
     "purpose": ("contact.purpose.",),
     "right": ("parties.right_of.",),
-    "role": ("parties.role.",),
+    "role": ("parties.role.", "role."),
     "roles": ("role.",),
     "scope": ("journal.scope_of.",),
     "service": ("trail.services.",),

@@ -3,3 +3,5 @@ administration:
 help:
   operator:
     /gjenoppretting: drift#etter-en-gjenoppretting
+permissions:
+  read_restores: [administrator, archivist, duty_officer, caseworker]

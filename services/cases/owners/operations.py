@@ -22,6 +22,7 @@ from services.cases.owners.model import OwnerAnswer, OwnerLink
 from services.cases.owners.outcomes import outcome_of
 from services.cases.owners.page import page_of
 from services.cases.store import cases, documents, identity
+from services.chassis.db import restores
 from services.chassis.db.reads import record_case_read
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest, Nothing
@@ -107,6 +108,7 @@ def _open(work: Work, secret: str) -> tuple[LockedCase, Consent]:
     row = cases.lock_for_event(work.session, link.case_id, link.utility)
     if row is None or not identity.uses(work.session, link.utility, "owner_links"):
         raise OwnerLinkInvalid
+    restores.ensure_not_paused(work.session, link.utility)
     work.actor = Actor(utility=link.utility)
     case = LockedCase(work, row)
     consent = Consent(case)

@@ -18,6 +18,7 @@ from services.cases.model import (
     FreezeExemption,
     StagedCase,
 )
+from services.cases.owners.model import OwnerLink
 from services.cases.owners.store import OWNER
 from services.cases.parties import transfer
 from services.cases.store import orders, parties
@@ -38,10 +39,14 @@ def apply(restoring: Restoring) -> None:
             continue
         case = lock_as_system(restoring.at(row.utility), row)
         _withhold(row, newer.withheld)
-        _end_owner_links(row, newer)
+        if owner := row.number and OWNER.get(newer):
+            OWNER.set(row, owner)
         if row.id in transfers and row.number and row.firm_id != newer.firm_id:
             restoring.report(row.utility, "withdrawal", row.firm.name, detail=row.number)
             transfer.hand_over(case, newer.firm, {"reason": transfers[row.id].facts["reason"]})
+    for link in restoring.newer(OwnerLink):
+        if session.get(Case, link.case_id):
+            session.merge(link)
     for reduced, party in restoring.compare(CaseParty):
         if party and party.state in ("invited", "active"):
             row = session.get_one(Case, party.case_id)
@@ -62,12 +67,6 @@ def _withhold(row: Case, newer: Withheld | None) -> None:
         row.withheld = stored.model_copy(
             update=both | {"messages": [*stored.messages, *newer.messages]}
         )
-
-
-def _end_owner_links(row: Case, newer: Case) -> None:
-    owner, later = OWNER.get(row), OWNER.get(newer)
-    if owner and later and owner.generation != later.generation:
-        OWNER.set(row, owner.redirected(later.contact, by_staff=later.is_chosen_by_staff))
 
 
 def _reduce(restoring: Restoring, case: LockedCase, party: CaseParty, newer: CaseParty) -> None:

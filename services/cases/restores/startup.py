@@ -24,4 +24,5 @@ def apply_restores(work: Work) -> int:
         protections.dispose,
         billing.retain_invoice_lines,
         billing.retain_meter_lines,
+        lambda restored: restored.add_tasks("administrator"),
     )

@@ -18,26 +18,27 @@ from services.chassis.messages.restores import (
     Findings,
     LostPeriod,
     PausedAfterRestore,
+    Reviewer,
 )
 
 ANNOUNCED_FOR = timedelta(days=7)
 PAGE_SIZE = 500
 
 
-def is_paused(utility: str | SQLColumnExpression[Any]) -> Exists:
-    """Match while a restore that may have undone a withdrawal awaits the administrator."""
+def is_paused(utility: str | SQLColumnExpression[Any], *also: Reviewer) -> Exists:
+    """Match while an incomplete restore awaits the review of an administrator, or of `also`."""
     return exists().where(
         RestoreTask.utility == utility,
-        RestoreTask.role == "administrator",
+        RestoreTask.role.in_(["administrator", *also]),
         RestoreTask.done_at.is_(None),
         Restore.id == RestoreTask.restore_id,
         ~Restore.is_complete,
     )
 
 
-def ensure_not_paused(session: Session, utility: str) -> None:
+def ensure_not_paused(session: Session, utility: str, *also: Reviewer) -> None:
     """Raises PausedAfterRestore."""
-    if session.scalar(select(is_paused(utility))):
+    if session.scalar(select(is_paused(utility, *also))):
         raise PausedAfterRestore(retry_after=600)
 
 
@@ -58,11 +59,11 @@ def find_undoing(session: Session, at: datetime) -> Restore | None:
     return session.scalar(select(Restore).where(Restore.backup_at < at, Restore.at > at).limit(1))
 
 
-def find_recent(work: Work) -> LostPeriod | None:
-    """Return the period that the restores of the last days have undone, if there were any."""
-    period = select(func.min(Restore.backup_at), func.max(Restore.at))
-    start, end = work.session.execute(period.where(Restore.at > work.now - ANNOUNCED_FOR)).one()
-    return LostPeriod(backup_at=start, at=end) if start else None
+def list_recent(work: Work) -> list[LostPeriod]:
+    """Return the periods that the restores of the last days have undone."""
+    periods = select(Restore.backup_at, func.max(Restore.at)).group_by(Restore.backup_at)
+    recent = periods.where(Restore.at > work.now - ANNOUNCED_FOR).order_by(Restore.backup_at)
+    return [LostPeriod(backup_at=start, at=end) for start, end in work.session.execute(recent)]
 
 
 def select_open_tasks(work: Work) -> Select[str]:

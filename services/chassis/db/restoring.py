@@ -118,7 +118,7 @@ class Restoring:
             self.work.session.add(RestoreFinding(**keys, **about, **facts))
 
     def add_tasks(self, *roles: Reviewer) -> None:
-        """Ask each utility for a review. The administrator's ends what this service pauses."""
+        """Ask each utility for a review. It ends what this service pauses."""
         for utility in self.utilities:
             for role in roles:
                 task = {"restore_id": self.restore.id, "utility": utility, "role": role}

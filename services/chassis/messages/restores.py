@@ -12,6 +12,8 @@ from services.chassis.messages.wire import Message, Query
 Reviewer = Literal["administrator", "archivist", "duty_officer"]
 FindingKind = Literal[
     "notice",
+    "retained_notice",
+    "incident",
     "case",
     "decision",
     "step",
@@ -31,8 +33,9 @@ FindingKind = Literal[
     "disposal",
 ]
 """In the order of the report, most urgent first."""
-READ_BY: dict[Reviewer, tuple[FindingKind, ...]] = {
-    "duty_officer": ("notice", "order"),
+READ_BY: dict[str, tuple[FindingKind, ...]] = {
+    "duty_officer": ("notice", "retained_notice", "incident", "order"),
+    "caseworker": ("case", "decision", "step", "order", "message"),
     "archivist": (
         *("case", "decision", "step", "entry", "access_request", "message", "skipped"),
         *("shielding", "disposal"),
@@ -59,6 +62,7 @@ class Finding(Message):
     subject_id: str
     """The id of its case or notice, if the portal still has that."""
     detail: str
+    """For a decision or step, the names of the lost actions, separated by spaces."""
     inform: str
     """Who has seen it or relies on it."""
 

@@ -70,7 +70,7 @@ def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournal
     settings = work.session.get(PublicJournal, request.utility)
     if settings is None or settings.since is None or is_practice(request.utility):
         raise PublicJournalOff
-    restores.ensure_not_paused(work.session, request.utility)
+    restores.ensure_not_paused(work.session, request.utility, "archivist")
     if request.since and request.until and request.until < request.since:
         raise InvalidRequest(errors=[FieldError(field="until", code="before_start")])
     newest = work.now.astimezone(OSLO).date() - timedelta(days=settings.delay_days)

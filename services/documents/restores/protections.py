@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-
 from services.chassis.db.restoring import Restoring, copy
 from services.documents.journal import letter_shielding, protection
 from services.documents.journal.locked_document import LockedDocument
-from services.documents.journal.store import persons
 from services.documents.model import (
     CaseAccess,
     Disposal,
     Document,
     EntryCorrection,
+    LetterJob,
     PublicJournal,
+    RecordSheet,
     RetentionRule,
     Shielding,
 )
@@ -40,42 +39,44 @@ def correct_entries(restoring: Restoring) -> None:
 
 
 def shield(restoring: Restoring) -> None:
-    """Shield each entry as it was, unless the backup shields it more.
-
-    If a shielded entry is lost, the entries that revealed it protect its persons instead.
-    """
+    """Shield each entry as it was, unless the backup shields it more."""
     session, entries = restoring.work.session, {x.id: x for x in restoring.newer(Document)}
     shielded = [(each, entries[each.document_id]) for each in restoring.newer(Shielding)]
-    orphaned: defaultdict[str, list[str]] = defaultdict(list)
-    for shielding, entry in shielded:
-        if session.get(Document, entry.id) is None and not shielding.along:
-            for related in persons.lock_group(session, entry.case_id):
-                orphaned[related.case_id] += [*(entry.persons or ()), *(shielding.protects or ())]
+    _retain(restoring, [entry for shielding, entry in shielded if not shielding.along])
     for shielding, entry in shielded:
         if row := session.get(Document, entry.id):
-            row.persons = (
-                list(dict.fromkeys([*(row.persons or ()), *(entry.persons or ())])) or None
-            )
-            _shield(restoring, row, shielding, orphaned.get(row.case_id))
+            known = [*(row.persons or ()), *(entry.persons or ())]
+            row.persons = list(dict.fromkeys(known)) or row.persons
+            _shield(restoring, row, shielding)
     for case_id in sorted({entry.case_id for _, entry in shielded}):
         if case := session.get(CaseAccess, case_id):
             letter_shielding.publish_withheld(restoring.at(case.utility), case_id, again=True)
 
 
-def _shield(
-    restoring: Restoring, row: Document, newer: Shielding, orphans: list[str] | None
-) -> None:
+def _retain(restoring: Restoring, entries: list[Document]) -> None:
+    """Add the lost entries that staff have shielded, since their persons are protected by them."""
+    session, added = restoring.work.session, set()
+    for entry in entries:
+        case = session.get(CaseAccess, entry.case_id)
+        if case and case.received and session.get(Document, entry.id) is None:
+            entry.source = entry.source and f"lost:{entry.id}"  # a step that is redone has its key
+            session.add(entry)
+            added.add(entry.id)
+    session.flush()
+    session.add_all(x for x in restoring.newer(RecordSheet) if x.document_id in added)
+    session.add_all(x for x in restoring.newer(LetterJob) if x.document_id in added)
+
+
+def _shield(restoring: Restoring, row: Document, newer: Shielding) -> None:
     document = LockedDocument.lock(restoring.at(row.utility), row)
     current = document.shielding
     if current and (current.id == newer.id or current.reach > newer.reach):
         return
-    is_own = orphans is not None
-    terms = newer.terms(protects=sorted({*(newer.protects or ()), *(orphans or ())}))
-    how = {"along": newer.along and not is_own, "widened": newer.widened and not is_own}
-    document.shield(terms, applicant_only=newer.applicant_only, **how)
+    how = {name: getattr(newer, name) for name in ("along", "widened", "applicant_only")}
+    document.shield(newer.terms(), **how)
     if document.shielding:
         copy(newer, document.shielding, "shielded_at", "shielded_by_id", "shielded_by_name")
-    if not how["along"]:
+    if not newer.along:
         case = restoring.work.session.get_one(CaseAccess, row.case_id)
         number = f"{case.number}-{row.journal_number}"
         restoring.report(

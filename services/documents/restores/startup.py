@@ -15,11 +15,11 @@ def apply_restores(work: Work) -> int:
         work,
         lambda: work.session.scalars(select(Utility.utility_id)).all(),
         numbers.skip_running_numbers,
-        numbers.skip_entry_numbers,
         numbers.skip_request_numbers,
         protections.restrict_public_journal,
         protections.correct_entries,
         protections.shield,
+        numbers.skip_entry_numbers,
         protections.dispose,
-        lambda restored: restored.add_tasks("administrator"),
+        lambda restored: restored.add_tasks("administrator", "archivist"),
     )

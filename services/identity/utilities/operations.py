@@ -51,7 +51,7 @@ from services.identity.store import utilities
 def list_utilities(_request: ListUtilities, work: Work) -> Utilities:
     """List utilities by name, with the training utility last."""
     items = [utility_view(row) for row in utilities.list_all(work.session)]
-    return Utilities(items=items, lost_period=restores.find_recent(work))
+    return Utilities(items=items, lost_periods=restores.list_recent(work))
 
 
 def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:

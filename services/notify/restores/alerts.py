@@ -1,4 +1,4 @@
-"""Reports the notices and messages that went out since the backup, and alerts the staff."""
+"""Reports the messages that went out since the backup, and alerts the staff."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from services.notify.delivery import capacities, links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.public_notices.model import PublicNotice
+from services.notify.restores.emergencies import retain_notices
 
 
 def settle_deliveries(restoring: Restoring) -> None:
@@ -30,13 +31,11 @@ def settle_deliveries(restoring: Restoring) -> None:
 
 
 def alert_staff(restoring: Restoring) -> None:
-    restore, compared = restoring.restore, restoring.compare(PublicNotice)
-    lost = [notice for notice, stored in compared if not (stored and stored.published_at)]
-    lost.sort(key=lambda notice: notice.published_at or restore.at)
-    for notice in lost:
-        restoring.report(notice.utility, "notice", _title(notice, "nb"), notice.published_at)
+    published = retain_notices(restoring)
     for utility in restoring.utilities:
-        alert(restoring.at(utility), restore, [x for x in lost if x.utility == utility])
+        alert(
+            restoring.at(utility), restoring.restore, [x for x in published if x.utility == utility]
+        )
 
 
 def alert(work: Work, restore: Restore, notices: list[PublicNotice]) -> None:
@@ -46,8 +45,8 @@ def alert(work: Work, restore: Restore, notices: list[PublicNotice]) -> None:
     values = period | {"link": links.operator("/gjenoppretting")}
     duty = [capacities.role("duty_officer", otherwise=capacities.role("administrator"))]
     if notices:
-        send("restore_lost_notices", duty, partial(_with_titles, values, notices))
-    elif not restore.is_complete:
+        send("restore_with_notices", duty, partial(_with_titles, values, notices))
+    else:
         send("restore_check_notices", duty, lambda _: values)
     send("restore_to_review", [capacities.role("administrator", "archivist")], lambda _: values)
 

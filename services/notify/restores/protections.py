@@ -10,7 +10,6 @@ from services.chassis.db.restoring import Restoring, copy
 from services.notify.contract.events.incidents import IncidentPhotoRemoved
 from services.notify.contract.events.public_files import PublicFilesChanged
 from services.notify.directory.model import FirmContact
-from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.news.model import News, NewsReader
 from services.notify.public_files.model import PublicFile
 from services.notify.public_files.pages import publish_files_changed
@@ -53,9 +52,7 @@ def update_subscribers(restoring: Restoring) -> None:
     for own in ended.values():
         subscribers.erase(session, own)
     for each in newer:
-        known = stored.get(each.subscription_id)
-        if each.confirmed_at and not (known and known.confirmed_at):
-            each.last_sent = {}
+        if each.confirmed_at:
             session.merge(each)
     for reader in restoring.newer(NewsReader):
         session.merge(reader)
@@ -73,13 +70,10 @@ def unpublish(restoring: Restoring) -> None:
         if article and article.published_at and not newer.published_at:
             article.published_at = article.mailed_upto = None
             publish_files_changed(restoring.at(article.utility), f"news:{article.slug}", None)
+        elif article and article.published_at:  # a correction may have removed a name
+            copy(newer, article, "title", "lead", "body", "corrections", "updated_at")
 
 
 def remove_photos(restoring: Restoring) -> None:
-    session = restoring.work.session
-    for removal, stored in restoring.compare(IncidentEntry):
-        incident = session.get(Incident, removal.reference)
-        if incident and stored is None:
-            session.add(removal)
     for entry in restoring.audited(IncidentPhotoRemoved.type_name()):
         restoring.at(entry.utility).emit(IncidentPhotoRemoved.model_validate(entry.facts))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.chassis.db import restoring
 from services.chassis.db.work import Work
 from services.notify.directory import store as contacts
-from services.notify.restores import alerts, protections
+from services.notify.restores import alerts, emergencies, protections
 
 
 def apply_restores(work: Work) -> int:
@@ -15,6 +15,7 @@ def apply_restores(work: Work) -> int:
         protections.end_webhooks,
         protections.update_subscribers,
         protections.unpublish,
+        emergencies.retain_incidents,
         protections.remove_photos,
         alerts.settle_deliveries,
         alerts.alert_staff,

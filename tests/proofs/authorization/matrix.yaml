@@ -906,9 +906,9 @@
     GET /api/v1/operator/retention-rules:
     GET /api/v1/operator/disposals:
 
-- rule: Administrators, archivists and the duty centre read the report of a restore
+- rule: Administrators, archivists, caseworkers and the duty centre read the report of a restore
   of: operator
-  in: [administrator, archivist, duty_officer, neighbour]
+  in: [administrator, archivist, caseworker, duty_officer, neighbour]
   else: 403
   routes:
     GET /gjenoppretting:

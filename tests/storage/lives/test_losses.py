@@ -92,7 +92,7 @@ AUDIENCES = {
         test_alarm time_request_ended time_requested turn_on_cancelled webhook_expiring_staff
         webhook_secret_issued_staff webhook_stopped_staff repaired_water_off
         access_request_due order_unanswered work_late mail_set_aside shielding_in_force
-        sms_blocked restore_check_notices restore_lost_notices restore_to_review""",
+        sms_blocked restore_check_notices restore_with_notices restore_to_review""",
     # A colleague, whoever else has lost a right.
     "colleague": "incident_handed_on test_alarm_untaken test_call text_answer",
     # A colleague, because of the loss.

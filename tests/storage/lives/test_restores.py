@@ -9,6 +9,7 @@ from datetime import timedelta
 import pytest
 
 from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.operations.drafts import CreateCase
 from services.cases.contract.operations.endings import AcceptNotice, ReopenNotice
 from services.cases.contract.operations.feed import ReadFeed
@@ -24,6 +25,7 @@ from services.chassis import clock, ids
 from services.chassis.db import audit, inbox, transaction
 from services.chassis.messages import Actor
 from services.chassis.transport.topology import SERVICES
+from services.documents.contract.operations import ShieldDocument
 from services.documents.contract.operations.access_requests import RegisterAccessRequest
 from services.documents.contract.operations.journal import CorrectEntry, SetPublicJournal
 from services.documents.contract.operations.retention import EndRetentionRule, ListRetentionRules
@@ -34,14 +36,14 @@ from services.identity.contract.operations.passwords import ChangePassword
 from services.identity.contract.operations.people import ImportPerson
 from services.identity.contract.operations.restores import ReviewRestore
 from services.identity.contract.operations.sessions import CheckSession
+from services.notify.contract.operations import incidents, news, subscriptions, webhooks
 from services.notify.contract.operations import public_notices as notices
-from services.notify.contract.operations import subscriptions, webhooks
 from services.notify.webhooks import store as webhook_store
 from tests.journeys.visitor import PASSWORD
 from tests.storage.lives.backups import Backup
 from tests.storage.lives.life import DAYS
 from tests.storage.lives.losses import LOSSES
-from tests.storage.lives.night import Night, squares
+from tests.storage.lives.night import Disruption, Night, squares
 from tests.storage.lives.test_meter_billing import on_paper
 from tests.storage.lives.town import NAMES, UTILITY
 from tests.support import seeded
@@ -49,6 +51,7 @@ from tests.support.attentive import SURE
 
 MORNINGS = int(os.environ.get("MORNINGS", "2"))
 MODES = pytest.mark.parametrize("readable", [SERVICES, ()], ids=["compared", "gone"])
+EDITOR = frozenset({"editor"})
 JOURNAL = "/public-journal.xml"
 
 
@@ -213,7 +216,8 @@ def transfer(life):
 def owner_link(life):
     first = life.links()[0]
     life.ask_owner("staff", "en.annen@liv.example")
-    return lambda: life.town.get("public", f"/eier/{first}").status_code == 404
+    links = first, life.links()[-1]
+    return lambda: [life.town.get("public", f"/eier/{x}").status_code for x in links] == [404, 200]
 
 
 def _is_hidden(life, text):
@@ -236,6 +240,28 @@ def shielded_message(life):
 def shielded_client(life):
     life.shield(life.model.answers["owner_name"].entry)
     return _is_hidden(life, life.model.answers["owner_name"])
+
+
+def name_in_a_lost_entry(life):
+    life.message("staff")
+    terms = {"basis": "PERSONLIGE_FORHOLD", "reason": "Varsler", "protects": ["Sigrid Blaaklokke"]}
+    life.call(
+        "staff", ShieldDocument(document_id=life.last("message").entry, **terms, confirmed=SURE)
+    )
+    naming = SendMessage(**life.on, kind="notice", text="Ring Sigrid Blaaklokke i dag")
+
+    def holds():
+        life.call("staff", naming.model_copy(update={"confirmed": SURE}))
+        return life.call("b", ListMessages(**life.on)).model_dump_json().count("Blaaklokke") == 0
+
+    return holds
+
+
+def corrected_article(life):
+    [article] = life.call("staff", news.ListNews(utility=UTILITY)).items
+    texts = {part: {"nb": "Ring oss"} for part in ("title", "lead", "body")}
+    life.call("staff", news.WriteNews(slug=article.slug, new=False, **texts), roles=EDITOR)
+    return lambda: "Hemmelig" not in life.town.get("public", f"/nyheter/{article.slug}").text
 
 
 def corrected_title(life):
@@ -273,6 +299,7 @@ def subscriber(life):
 
 
 WITHDRAWALS = (
+    *(name_in_a_lost_entry, corrected_article),
     *(password, key, lost_phone, suspension, party, transfer, owner_link, shielded_message),
     *(
         shielded_client,
@@ -292,6 +319,9 @@ def evening(life):
     life.message("a")
     life.ask_owner("staff")
     life.call("a", webhooks.CreateWebhook(name="Ordre", url="https://ordre.example/hook"))
+    texts = {part: {"nb": "Ring Kari Hemmelig"} for part in ("title", "lead", "body")}
+    slug = life.call("staff", news.WriteNews(**texts), roles=EDITOR).slug
+    life.call("staff", news.PublishNews(slug=slug), roles=EDITOR)
     life.call("staff", screens.MakeScreen(name="Vaktrommet"))
     address = {"address": "Lia 1", "mobile": "+4799900050", "lat": 60.4, "lon": 5.33}
     life.town.portal.call(subscriptions.SubscribeToAddress(utility=UTILITY, **address))
@@ -374,7 +404,7 @@ def test_what_may_have_been_withdrawn_is_paused_until_the_administrators_review(
 ):
     town = life.town
     evening(life)
-    taken = backup()
+    taken, owners_link = backup(), life.links()[0]
     assert not taken.restore(readable)
     life.message("a")
 
@@ -384,6 +414,7 @@ def test_what_may_have_been_withdrawn_is_paused_until_the_administrators_review(
             town.get("firm key", "/api/v1/cases").status_code == 200,
             town.get("public", JOURNAL).is_success,
             not is_refused(town, calendar),
+            town.get("public", f"/eier/{owners_link}").is_success,
             is_webhook_due(town),
         }
 
@@ -397,6 +428,8 @@ def test_what_may_have_been_withdrawn_is_paused_until_the_administrators_review(
     log_in_again(town)
     for restore in town.get("staff", "/api/v1/operator/restores").json()["items"]:
         town.call("staff", ReviewRestore(restore_id=restore["restore_id"], role="administrator"))
+    assert town.get("public", JOURNAL).status_code == 503, "the archivist has reviewed only one"
+    review(town, "archivist")
     assert working() == {True}
 
 
@@ -454,11 +487,31 @@ def test_the_duty_centre_is_told_about_notices(life, backup, readable, monkeypat
         if "driftsmelding" in x.lower() and "gjenopprettet" in x
     ]
     titles = ["Vannet er trygt igjen: Lia", "Kok vannet: Haugen"] if readable else []
-    assert subjects(town, "notice") == titles
+    assert subjects(town, "retained_notice") == titles
+    shown = night.call(notices.ListPublicNotices(utility=UTILITY, which="holding")).items
+    assert [x.area for x in shown if x.kind == "boil_water"] == ["Haugen" if readable else "Lia"]
     assert all(title in mail for title in titles)
     texts = "SELECT recipient FROM delivery WHERE channel = 'sms' AND message LIKE 'restore%'"
     assert town.portal.sql("notify", texts) == [("+4790000104",)]
     assert any("må gjennomgås" in x for x in town.mail_to("approver@liv.example"))
+
+
+def test_an_incident_is_retained_with_its_water_off(life, backup, monkeypatch):
+    night, taken = Night(life, monkeypatch), backup()
+    night.all = [burst := Disruption("closure", "Lia", {0, 1})]
+    night.report(burst)
+    night.step(burst, "shut_off")
+    draft = night.call(notices.DraftIncidentNotice(reference=burst.incident))
+    night.publish(burst, "acute_closure", burst.houses, notice_id=draft.notice_id)
+    night.check_subscribers()
+
+    taken.restore()
+
+    assert night.call(incidents.GetIncident(reference=burst.incident)).is_water_off
+    assert subjects(life.town, "incident") == [burst.incident]
+    night.check_pages()
+    night.end_by_step(burst)
+    night.check_subscribers()
 
 
 @MODES
@@ -488,7 +541,7 @@ def test_the_report_names_what_is_lost_and_whom_to_inform(life, backup):
     taken.restore()
 
     waiting = town.portal.sql("notify", "SELECT message FROM delivery WHERE state = 'waiting'")
-    assert set(waiting) == {("restore_to_review",)}
+    assert set(waiting) == {("restore_to_review",), ("restore_check_notices",)}
     found = report(town)["findings"]
     assert [(x["subject"], x["inform"]) for x in found["case"]] == [
         (lost.number, "Ada Rør AS, Ada Lie")
@@ -499,7 +552,9 @@ def test_the_report_names_what_is_lost_and_whom_to_inform(life, backup):
     assert (town.number, "a@liv.example") in {(x["subject"], x["inform"]) for x in found["message"]}
     assert any(lost.number in x["subject"] for x in found["entry"])
     assert lost.number in town.shown("/gjenoppretting")
-    assert "Et vedtak eller svar som var sendt, gikk tapt" in town.shown(f"/saker/{town.case_id}")
+    assert "Et vedtak, et svar eller en avslutning gikk tapt" in town.shown(
+        f"/saker/{town.case_id}"
+    )
     assert "credit" not in report(town, "approver")["findings"]
 
 
@@ -637,8 +692,8 @@ def test_a_random_morning_is_done_again_without_a_number_or_a_fee_twice(
     jobs = dice.sample(office.JOBS, dice.randint(3, 8) if morning else 8)
     for job in jobs:
         getattr(office, job)()
-    unrelated = [x for x in WITHDRAWALS if x not in (transfer, owner_link, party)]
-    promises = [each(life) for each in dice.sample(unrelated[1:], 4)]
+    unrelated = [x for x in WITHDRAWALS if x not in (transfer, owner_link, party, password)]
+    promises = [each(life) for each in dice.sample(unrelated, 4)]
     office.publish()
     once, cursor = office.billed(), life.call("staff", ReadFeed()).latest
     taken.wait(dice.choice([1, 600]))

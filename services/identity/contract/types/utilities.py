@@ -135,5 +135,5 @@ class Utilities(Message):
     """Every utility of the installation."""
 
     items: list[UtilityView]
-    lost_period: LostPeriod | None = None
-    """What the latest restore of a backup has undone, if that was recently."""
+    lost_periods: list[LostPeriod] = []
+    """What restores of a backup have undone in the last week."""

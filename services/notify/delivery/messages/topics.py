@@ -10,7 +10,7 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
     "duty": (
         "incident",
         "restore_check_notices",
-        "restore_lost_notices",
+        "restore_with_notices",
         "shift_",
         "sms_blocked",
         "swap_",

@@ -86,6 +86,8 @@ def test_only_security_and_on_call_messages_are_sent_at_night() -> None:
         "public_notice_alert",  # held until morning before it is queued, unless it is urgent
         "report_received",
         "report_taken",
+        "restore_check_notices",
+        "restore_with_notices",
         "shift_rotation_changed",
         "shift_given",
         "shift_taken",

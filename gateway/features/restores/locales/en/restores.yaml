@@ -18,10 +18,10 @@ restores:
     known:
       administrator: Go through the lists, and see that the people named are informed. Settings, prices and zones that were changed must be changed again. The audit log shows what was done.
       archivist: Mark lost cases and journal entries as void in the archive. Register lost access requests again.
-      duty_officer: Publish or end the listed notices again. Check open incidents, water that is off, and the roster.
+      duty_officer: Publish again the notices that are gone. Check open incidents, water that is off, and the roster.
     unknown:
-      administrator: API keys, webhooks, calendar links, wall displays and the public journal are paused until you have finished. Remove or suspend again the users, firms and keys that were removed in this period, and ask everyone who changed a password or erased an account to do it again. In the billing system, credit the lines that have the skipped numbers. Wait until the archive has finished.
-      archivist: Shield again what was shielded in this period. Firms can see it until you have. In the archive, mark the cases and entries that have the skipped numbers as void.
+      administrator: API keys, webhooks, calendar links, owners' links, wall displays and the public journal are paused until you have finished. Remove or suspend again the users, firms and keys that were removed in this period, correct owners' links that went to the wrong recipient, and ask everyone who changed a password or erased an account to do it again. In the billing system, credit the lines that have the skipped numbers, and check the fees that were corrected.
+      archivist: Shield again what was shielded in this period. Firms can see it until you have. The public journal is paused until you have finished. In the archive, mark the cases and entries that have the skipped numbers as void.
       duty_officer: Compare the public notices with what applies now. A notice that was published in this period is gone, and one that was ended is shown again. Also check open incidents, water that is off, and the roster.
   open: Not reviewed
   done: Reviewed
@@ -29,10 +29,14 @@ restores:
   finish: Mark as reviewed
   resume: Mark as reviewed, and resume
   inform: 'Inform: {name}'
+  message: Message
+  banner_link: See what is gone
   kind:
+    retained_notice: Public notices that have been retained
+    incident: Open incidents that have been retained
     notice: Public notices that are gone
     case: Cases that are gone
-    decision: Decisions and answers that are gone
+    decision: Decisions, answers and endings that are gone
     step: Cases that have lost steps or messages
     order: Orders that are gone or set back
     entry: Journal entries that are gone
@@ -49,6 +53,8 @@ restores:
     shielding: Shieldings that still apply
     disposal: Cases that have been deleted again
   advice:
+    retained_notice: They were published after the backup, and are still shown. Check them.
+    incident: Check them. Photos, and steps on an ordered shut-off, may be missing.
     notice: Residents have received them, but the portal shows what applied before. Publish or end them again.
     case: They must be submitted again, and then get a new number.
     decision: The recipient has received them, and they still apply. Record the same again.
@@ -69,16 +75,18 @@ restores:
     disposal: You need do nothing.
 timeline:
   lose_steps: Later steps and messages on the case were lost when the portal was restored
-  lose_decision: A decision or answer that had been sent was lost when the portal was restored. It must be recorded again
+  lose_decision: A decision, an answer or an ending was lost when the portal was restored. It must be recorded again
 trail:
   did:
     backup_restored: Backup restored
     restore_reviewed: Restore reviewed
     case_restored: Case set back to the backup
 sent_message:
-  restore_lost_notices: Public notices lost in a restore
+  restore_with_notices: Public notices since the backup
   restore_check_notices: Public notices to check after a restore
   restore_to_review: Restore to review
 refusal:
-  CaseLost: The case was lost when the portal was restored from a backup. It must be submitted again, and gets a new number. If you have had an answer or a decision in it, contact us and give the old number.
+  CaseLost: The case was lost when the portal was restored.
   PausedAfterRestore: This is paused because the portal has been restored from a backup. It resumes when an administrator has reviewed the restore.
+refusal_detail:
+  CaseLost: It must be submitted again, and gets a new number. If you have had an answer or a decision in it, contact us and give the old number.

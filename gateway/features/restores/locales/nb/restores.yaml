@@ -18,10 +18,10 @@ restores:
     known:
       administrator: Gå gjennom listene, og sørg for at de som er nevnt, får beskjed. Innstillinger, priser og soner som ble endret, må endres igjen. Sporingsloggen viser hva som ble gjort.
       archivist: Merk tapte saker og journalposter som utgått i arkivet. Registrer tapte innsynskrav på nytt.
-      duty_officer: Publiser eller avslutt driftsmeldingene i listen på nytt. Kontroller åpne hendelser, stengt vann og vaktplanen.
+      duty_officer: Publiser på nytt driftsmeldinger som er borte. Kontroller åpne hendelser, stengt vann og vaktplanen.
     unknown:
-      administrator: API-nøkler, webhooks, kalenderlenker, vakttavler og offentlig journal står på vent til du er ferdig. Fjern eller sperr igjen brukere, foretak og nøkler som ble fjernet i denne tiden, og be alle som byttet passord eller slettet kontoen, om å gjøre det igjen. Krediter linjer i fakturasystemet som har numrene som er hoppet over. Vent til arkivet er ferdig.
-      archivist: Skjerm igjen det som ble skjermet i denne tiden. Det er synlig for foretakene til du har gjort det. Merk saker og journalposter med numrene som er hoppet over, som utgått i arkivet.
+      administrator: API-nøkler, webhooks, kalenderlenker, eierlenker, vakttavler og offentlig journal står på vent til du er ferdig. Fjern eller sperr igjen brukere, foretak og nøkler som ble fjernet i denne tiden, rett eierlenker som ble sendt til feil mottaker, og be alle som byttet passord eller slettet kontoen, om å gjøre det igjen. Krediter linjer i fakturasystemet som har numrene som er hoppet over, og kontroller gebyrer som ble rettet.
+      archivist: Skjerm igjen det som ble skjermet i denne tiden. Det er synlig for foretakene til du har gjort det. Offentlig journal står på vent til du er ferdig. Merk saker og journalposter med numrene som er hoppet over, som utgått i arkivet.
       duty_officer: Sammenlign driftsmeldingene med det som gjelder nå. En melding som ble publisert i denne tiden, er borte, og en som ble avsluttet, vises igjen. Kontroller også åpne hendelser, stengt vann og vaktplanen.
   open: Ikke gjennomgått
   done: Gjennomgått
@@ -29,10 +29,14 @@ restores:
   finish: Merk som gjennomgått
   resume: Merk som gjennomgått, og åpne igjen
   inform: 'Gi beskjed til: {name}'
+  message: Melding
+  banner_link: Se hva som er borte
   kind:
+    retained_notice: Driftsmeldinger som er tatt vare på
+    incident: Åpne hendelser som er tatt vare på
     notice: Driftsmeldinger som er borte
     case: Saker som er borte
-    decision: Vedtak og svar som er borte
+    decision: Vedtak, svar og avslutninger som er borte
     step: Saker som har mistet steg eller meldinger
     order: Bestillinger som er borte eller satt tilbake
     entry: Journalposter som er borte
@@ -49,6 +53,8 @@ restores:
     shielding: Skjerminger som fortsatt gjelder
     disposal: Saker som er slettet igjen
   advice:
+    retained_notice: De ble publisert etter sikkerhetskopien, og vises fortsatt. Kontroller dem.
+    incident: Kontroller dem. Bilder og steg på en bestilt stenging kan mangle.
     notice: Innbyggerne har fått dem, men portalen viser det som gjaldt før. Publiser eller avslutt på nytt.
     case: De må sendes inn på nytt, og får da et nytt nummer.
     decision: Mottakeren har fått dem, og de gjelder fortsatt. Registrer det samme på nytt.
@@ -69,16 +75,18 @@ restores:
     disposal: Du trenger ikke gjøre noe.
 timeline:
   lose_steps: Senere steg og meldinger i saken gikk tapt da portalen ble gjenopprettet
-  lose_decision: Et vedtak eller svar som var sendt, gikk tapt da portalen ble gjenopprettet. Det må registreres på nytt
+  lose_decision: Et vedtak, et svar eller en avslutning gikk tapt da portalen ble gjenopprettet. Det må registreres på nytt
 trail:
   did:
     backup_restored: Sikkerhetskopi lagt tilbake
     restore_reviewed: Gjenoppretting gjennomgått
     case_restored: Saken satt tilbake til sikkerhetskopien
 sent_message:
-  restore_lost_notices: Driftsmeldinger tapt ved gjenoppretting
+  restore_with_notices: Driftsmeldinger etter sikkerhetskopien
   restore_check_notices: Driftsmeldinger må kontrolleres etter gjenoppretting
   restore_to_review: Gjenoppretting må gjennomgås
 refusal:
-  CaseLost: Saken gikk tapt da portalen ble gjenopprettet fra en sikkerhetskopi. Den må sendes inn på nytt, og får et nytt nummer. Har du fått et svar eller vedtak i saken, kontakt oss og oppgi det gamle nummeret.
+  CaseLost: Saken gikk tapt da portalen ble gjenopprettet.
   PausedAfterRestore: Dette står på vent etter at portalen ble gjenopprettet fra en sikkerhetskopi. Det åpnes igjen når en administrator har gått gjennom gjenopprettingen.
+refusal_detail:
+  CaseLost: Den må sendes inn på nytt, og får et nytt nummer. Har du fått et svar eller vedtak i saken, kontakt oss og oppgi det gamle nummeret.

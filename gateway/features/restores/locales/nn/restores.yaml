@@ -18,10 +18,10 @@ restores:
     known:
       administrator: Gå gjennom listene, og sørg for at dei som er nemnde, får beskjed. Innstillingar, prisar og soner som vart endra, må endrast igjen. Sporingsloggen viser kva som vart gjort.
       archivist: Merk tapte saker og journalpostar som utgått i arkivet. Registrer tapte innsynskrav på nytt.
-      duty_officer: Publiser eller avslutt driftsmeldingane i lista på nytt. Kontroller opne hendingar, stengt vatn og vaktplanen.
+      duty_officer: Publiser på nytt driftsmeldingar som er borte. Kontroller opne hendingar, stengt vatn og vaktplanen.
     unknown:
-      administrator: API-nøklar, webhooks, kalenderlenkjer, vakttavler og offentleg journal står på vent til du er ferdig. Fjern eller sperr igjen brukarar, føretak og nøklar som vart fjerna i denne tida, og be alle som bytte passord eller sletta kontoen, om å gjere det igjen. Krediter linjer i fakturasystemet som har nummera som er hoppa over. Vent til arkivet er ferdig.
-      archivist: Skjerm igjen det som vart skjerma i denne tida. Det er synleg for føretaka til du har gjort det. Merk saker og journalpostar med nummera som er hoppa over, som utgått i arkivet.
+      administrator: API-nøklar, webhooks, kalenderlenkjer, eigarlenkjer, vakttavler og offentleg journal står på vent til du er ferdig. Fjern eller sperr igjen brukarar, føretak og nøklar som vart fjerna i denne tida, rett eigarlenkjer som vart sende til feil mottakar, og be alle som bytte passord eller sletta kontoen, om å gjere det igjen. Krediter linjer i fakturasystemet som har nummera som er hoppa over, og kontroller gebyr som vart retta.
+      archivist: Skjerm igjen det som vart skjerma i denne tida. Det er synleg for føretaka til du har gjort det. Offentleg journal står på vent til du er ferdig. Merk saker og journalpostar med nummera som er hoppa over, som utgått i arkivet.
       duty_officer: Samanlikn driftsmeldingane med det som gjeld no. Ei melding som vart publisert i denne tida, er borte, og ei som vart avslutta, blir vist igjen. Kontroller også opne hendingar, stengt vatn og vaktplanen.
   open: Ikkje gjennomgått
   done: Gjennomgått
@@ -29,10 +29,14 @@ restores:
   finish: Merk som gjennomgått
   resume: Merk som gjennomgått, og opne igjen
   inform: 'Gi beskjed til: {name}'
+  message: Melding
+  banner_link: Sjå kva som er borte
   kind:
+    retained_notice: Driftsmeldingar som er tekne vare på
+    incident: Opne hendingar som er tekne vare på
     notice: Driftsmeldingar som er borte
     case: Saker som er borte
-    decision: Vedtak og svar som er borte
+    decision: Vedtak, svar og avslutningar som er borte
     step: Saker som har mista steg eller meldingar
     order: Bestillingar som er borte eller sette tilbake
     entry: Journalpostar som er borte
@@ -49,6 +53,8 @@ restores:
     shielding: Skjermingar som framleis gjeld
     disposal: Saker som er sletta igjen
   advice:
+    retained_notice: Dei vart publiserte etter tryggingskopien, og blir framleis viste. Kontroller dei.
+    incident: Kontroller dei. Bilete og steg på ei bestilt stenging kan mangle.
     notice: Innbyggjarane har fått dei, men portalen viser det som galdt før. Publiser eller avslutt på nytt.
     case: Dei må sendast inn på nytt, og får då eit nytt nummer.
     decision: Mottakaren har fått dei, og dei gjeld framleis. Registrer det same på nytt.
@@ -69,16 +75,18 @@ restores:
     disposal: Du treng ikkje gjere noko.
 timeline:
   lose_steps: Seinare steg og meldingar i saka gjekk tapt då portalen vart gjenoppretta
-  lose_decision: Eit vedtak eller svar som var sendt, gjekk tapt då portalen vart gjenoppretta. Det må registrerast på nytt
+  lose_decision: Eit vedtak, eit svar eller ei avslutning gjekk tapt då portalen vart gjenoppretta. Det må registrerast på nytt
 trail:
   did:
     backup_restored: Tryggingskopi lagd tilbake
     restore_reviewed: Gjenoppretting gjennomgått
     case_restored: Saka sett tilbake til tryggingskopien
 sent_message:
-  restore_lost_notices: Driftsmeldingar tapte ved gjenoppretting
+  restore_with_notices: Driftsmeldingar etter tryggingskopien
   restore_check_notices: Driftsmeldingar må kontrollerast etter gjenoppretting
   restore_to_review: Gjenoppretting må gåast gjennom
 refusal:
-  CaseLost: Saka gjekk tapt då portalen vart gjenoppretta frå ein tryggingskopi. Ho må sendast inn på nytt, og får eit nytt nummer. Har du fått eit svar eller vedtak i saka, kontakt oss og oppgi det gamle nummeret.
+  CaseLost: Saka gjekk tapt då portalen vart gjenoppretta.
   PausedAfterRestore: Dette står på vent etter at portalen vart gjenoppretta frå ein tryggingskopi. Det blir opna igjen når ein administrator har gått gjennom gjenopprettinga.
+refusal_detail:
+  CaseLost: Ho må sendast inn på nytt, og får eit nytt nummer. Har du fått eit svar eller vedtak i saka, kontakt oss og oppgi det gamle nummeret.

@@ -1,8 +1,8 @@
-sms: "The portal has been restored. Public notices published or ended from {starts} to {ends} must be entered again. {link}"
+sms: "The portal has been restored. Check public notices, incidents and shut-offs from {starts} to {ends}. {link}"
 email:
   subject: Check the public notices
   body: |
     Hello,
 
-    The portal has been restored from a backup. A public notice that was published from {starts} to {ends} is gone, and one that was ended is shown again. Check that the portal shows what applies now.
+    The portal has been restored from a backup. What was recorded from {starts} to {ends} may be gone. Check that public notices, incidents and shut-offs show what applies now.
   action: See the task

@@ -1,8 +1,8 @@
-sms: "Portalen er gjenopprettet. Driftsmeldinger publisert eller avsluttet fra {starts} til {ends} må legges inn på nytt. {link}"
+sms: "Portalen er gjenopprettet. Kontroller driftsmeldinger, hendelser og stengt vann fra {starts} til {ends}. {link}"
 email:
   subject: Kontroller driftsmeldingene
   body: |
     Hei!
 
-    Portalen er gjenopprettet fra en sikkerhetskopi. En driftsmelding som ble publisert fra {starts} til {ends}, er borte, og en som ble avsluttet, vises igjen. Kontroller at portalen viser det som gjelder nå.
+    Portalen er gjenopprettet fra en sikkerhetskopi. Det som ble registrert fra {starts} til {ends}, kan være borte. Kontroller at driftsmeldinger, hendelser og stengt vann viser det som gjelder nå.
   action: Se oppgaven

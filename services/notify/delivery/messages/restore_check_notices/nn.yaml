@@ -1,8 +1,8 @@
-sms: "Portalen er gjenoppretta. Driftsmeldingar publiserte eller avslutta frå {starts} til {ends} må leggjast inn på nytt. {link}"
+sms: "Portalen er gjenoppretta. Kontroller driftsmeldingar, hendingar og stengt vatn frå {starts} til {ends}. {link}"
 email:
   subject: Kontroller driftsmeldingane
   body: |
     Hei!
 
-    Portalen er gjenoppretta frå ein tryggingskopi. Ei driftsmelding som vart publisert frå {starts} til {ends}, er borte, og ei som vart avslutta, blir vist igjen. Kontroller at portalen viser det som gjeld no.
+    Portalen er gjenoppretta frå ein tryggingskopi. Det som vart registrert frå {starts} til {ends}, kan vere borte. Kontroller at driftsmeldingar, hendingar og stengt vatn viser det som gjeld no.
   action: Sjå oppgåva

@@ -49,16 +49,20 @@ def split_off(part: LockedIncident, whole: LockedIncident) -> list[tuple[Outage,
 
 
 def _hand_over(work: Work, giver: Incident, taker: Incident) -> list[tuple[Outage, Incident]]:
-    """Move the outages that are in force only around the taker's reports."""
+    """Move the outages that have ended at the giver's reports, but not around the taker's."""
     session, moved = work.session, []
     around, reports = water.surroundings(session, taker), water.with_parts(session, giver)
     if around is None or taker.state == "resolved":
         return []
     positions = [water.position_of(each) for each in reports]
+    own = [water.position_of(each) for each in water.with_parts(session, taker)]
     for outage in water.off(session, giver):
         state = outages.state_of(session, outage.id)
         has_water = all(at and state.phase_at(*at) == "on" for at in positions)
-        if has_water and areas.encloses(around, state.area):
+        is_takers = areas.encloses(around, state.area) or any(
+            at and state.phase_at(*at) == "off" for at in own
+        )
+        if has_water and is_takers:
             for each in reports:
                 each.outage_ids = [x for x in each.outage_ids if x != outage.id]
             taker.outage_ids = [*taker.outage_ids, outage.id]

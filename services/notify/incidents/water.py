@@ -78,11 +78,12 @@ def unannounced(work: Work, incident: Incident) -> list[Outage]:
 
 
 def has_new_reports(session: Session, incident: Incident) -> bool:
-    """Return whether reports have been merged in since staff last published the area."""
-    merged = merged_at(session, with_parts(session, incident)[0])
-    states = (store.state_of(session, each.id) for each in off(session, incident) if merged)
+    """Return whether reports were merged in or corrected since staff last published the area."""
+    log = incident_log.entries(session, [x.reference for x in with_parts(session, incident)])
+    changed = max((x.at for x in log if x.kind in ("join", "write_down")), default=None)
+    states = (store.state_of(session, each.id) for each in off(session, incident) if changed)
     seen = [x.reviewed_at or x.since.at for x in states if x.since]
-    return bool(merged and seen) and all(merged and each < merged for each in seen)
+    return bool(seen) and all(changed and each < changed for each in seen)
 
 
 def unwarned(session: Session, incident: Incident) -> list[Incident]:
@@ -137,10 +138,10 @@ def area_of(session: Session, outage: Outage, metres: int = RADIUS_METRES) -> li
 
 def streets_of(session: Session, incident: Incident) -> list[str]:
     """Return the streets of the incident's reports."""
-    return _streets(with_parts(session, incident))
+    return streets_in(with_parts(session, incident))
 
 
-def _streets(reports: Iterable[Incident]) -> list[str]:
+def streets_in(reports: Iterable[Incident]) -> list[str]:
     addresses = (x.report["place"].get("address", "") for x in reports)
     return [each for each in dict.fromkeys(map(areas.street_of, addresses)) if each]
 
@@ -153,7 +154,7 @@ def name_of(session: Session, outage: Outage) -> str:
     # A merge pools the affected streets, so they name only an outage that has all the reports.
     noted = merged[0] if set(merged) <= set(reports) else None
     affected = noted.facts.get("streets", "").splitlines() if noted else []
-    reported = [outage.place] if outage.order_id else _streets(reports)
+    reported = [outage.place] if outage.order_id else streets_in(reports)
     return ", ".join(affected or reported or [merged[0].reference])[:MAX_NAME_LENGTH]
 
 

@@ -110,16 +110,28 @@ def _ending(situation: Situation, to: Subscription) -> Alert:
 
 
 def _with_what_remains(situation: Situation, to: Subscription, ending: Alert) -> Alert:
-    """Name the address's other outages. One of the same kind replaces the good news."""
+    """Name the address's other outages, and those of the same kind in the ending's area.
+
+    One of the same kind at the address replaces the good news, unless that is about a plan.
+    """
     notice, kind = situation.notice, RULES[situation.notice.kind].outage
     here = [x for x in situation.others if x.state.phase_at(to.lat, to.lon) in ("planned", "off")]
     same = [x for x in here if RULES[x.notice.kind].outage == kind and x.state.phase == "off"]
-    if not same:
-        return replace(ending, lead=with_others(notice, ending.lead, here))
+    if not same or _cancels_a_plan(situation):
+        nearby = [x for x in situation.overlapping if RULES[x.notice.kind].outage == kind]
+        return replace(ending, lead=with_others(notice, ending.lead, [*here, *nearby]))
     other = same[0].notice
     start = _words("another_applies")
     lead: dict[str, str] = {each: f"{start[each]} {other.lead[each]}" for each in LANGUAGES}
     return Alert(other.notice_id, same[0].title, lead, other.advice, other.note, ending.mark)
+
+
+def _cancels_a_plan(situation: Situation) -> bool:
+    notice = situation.notice
+    if notice.kind != "closure_cancelled":
+        return False
+    plan = situation.work.session.get_one(PublicNotice, notice.follows)
+    return bool(plan.starts_at and plan.published_at and plan.starts_at > plan.published_at)
 
 
 def _corrected(title: dict[str, str]) -> dict[str, str]:

@@ -136,7 +136,7 @@ class Situation:
         )
         return self.others if is_relief else []
 
-    @property
+    @cached_property
     def overlapping(self) -> list[Announced]:
         """Those of `others_named` that may have an address in common with the notice."""
         return [each for each in self.others_named if self._may_overlap(each)]

@@ -13,6 +13,7 @@ from services.notify.outages import areas
 from services.notify.outages import store as outages
 from services.notify.outages.model import Outage
 from services.notify.outages.recording import changing
+from services.notify.outages.rules import State
 from services.notify.public_notices.model import PublicNotice
 from services.notify.public_notices.rules import RULES
 from services.notify.public_notices.situation import Announced, Situation
@@ -116,9 +117,20 @@ def record(work: Work, outage: Outage, notice: PublicNotice) -> None:
         undone = [x.fact.part for x in state.ended if x.fact.part not in remaining]
         error = FieldError(field="", code="covers_ended_part", facts={"areas": ", ".join(undone)})
         work.checks.ask(Question("covers_ended_part", notice.extent != "whole" and undone, error))
+        _ask_about_undrawn_names(work, notice, state, after)
         notice.shapes = list(after.shapes)
         change.add_fact("area" if is_known else kind, shapes=notice.shapes)
         for part in undone:
             change.add_fact("undone", part=part)
         if outage.order_id is None:
             outage.starts_at = notice.starts_at
+
+
+def _ask_about_undrawn_names(work: Work, notice: PublicNotice, before: State, after: State) -> None:
+    """Ask if staff add a street to the name, but nothing to the drawing that decides the alerts."""
+    if notice.follows and before.shapes and areas.encloses(before.area, after.area):
+        known = areas.names_in(work.session.get_one(PublicNotice, notice.follows).area)
+        named = areas.names_in(notice.area)
+        added = [x for x in named if x not in known] if {*known} < {*named} else []
+        error = FieldError(field="", code="named_not_drawn", facts={"areas": ", ".join(added)})
+        work.checks.ask(Question("named_not_drawn", bool(notice.writer_id) and added, error))

@@ -246,7 +246,7 @@ class Night:
     def stays(self, it, report):
         """Return whether the outage is sure to stay with the incident that the report leaves."""
         others = {x.house for x in it.reports if x is not report}
-        return others - it.ended or it.affected - near(report.house)
+        return others - it.ended
 
     def with_water(self, it):
         return [x for x in it.reports[1:] if x.house in it.ended and self.stays(it, x)]

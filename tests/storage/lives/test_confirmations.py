@@ -296,6 +296,20 @@ def covers_ended_part(life):
         yield PublishPublicNotice(notice_id=follow(**whole, correction=True).notice_id)
 
 
+def named_not_drawn(life):
+    first = life.call(
+        "staff", WritePublicNotice(kind="acute_closure", area="Havna", shapes=squares({0}))
+    )
+    publish(life, first)
+    notice_id = ""
+    for area in ("Havna, Kaia", "Havna, Bryggen"):
+        content = {"kind": "acute_closure", "area": area, "follows": first.notice_id}
+        notice_id = life.call(
+            "staff", WritePublicNotice(**content, notice_id=notice_id, correction=True)
+        ).notice_id
+        yield PublishPublicNotice(notice_id=notice_id)
+
+
 def about_reports(life, **place):
     incident = ""
     for _ in range(2):
@@ -411,6 +425,7 @@ QUESTIONS = [
     *(unread_message, approvers_away, nobody_decides, work_not_done, water_off, turn_on_pending),
     *(not_in_order, water_stays_off, who_turns_on, document_not_sent, dispensation_open),
     *(meter_in_doubt, meter_answer, meter_job_repeated, already_announced, items_withheld),
+    named_not_drawn,
     *(ends_whole_area, covers_ended_part, reports_without_position, reports_outside),
 ]
 

@@ -430,3 +430,83 @@ def test_the_front_page_drops_an_ending_when_its_area_is_warned_again(life, monk
     assert "Vannet er trygt igjen" in life.town.shown("/", "public")
     night.publish(Disruption("advisory", "Gata", {0}), "boil_water", (), shapes=squares({0}))
     assert "Vannet er trygt igjen" not in life.town.shown("/", "public")
+
+
+def alerts_to(night, house):
+    return [
+        f"{x['title']}. {x['lead']}" for to, x in night.new_alerts() if night.houses[to] == house
+    ]
+
+
+def announced_burst(night, house, street):
+    night.all.append(it := Disruption("closure", street, near(house)))
+    night.report(it, house)
+    night.step(it, "shut_off")
+    night.warn(it)
+    return it
+
+
+def test_a_plan_that_is_cancelled_during_a_burst_is_said_to_be(life, monkeypatch):
+    night, plan = Night(life, monkeypatch), Disruption("closure", "Gata", {0})
+    start = clock.now() + timedelta(days=3)
+    night.publish(plan, "planned_closure", {0}, starts_at=start, ends_at=start + timedelta(hours=4))
+    announced_burst(night, 0, "Veien")
+    alerts_to(night, 0)
+
+    cancellation = {"kind": "closure_cancelled", "area": "Gata", "follows": plan.matter}
+    night.release(plan, night.call(notices.WritePublicNotice(**cancellation)))
+
+    [alert] = alerts_to(night, 0)
+    assert alert.startswith("Stengingen er avlyst: Gata")
+    assert "gjelder ikke den andre stengingen (Veien)" in alert
+
+
+def test_a_lifting_says_where_in_its_area_the_water_must_still_be_boiled(life, monkeypatch):
+    night = Night(life, monkeypatch)
+    both, one = Disruption("advisory", "Øvre, Nedre", {0, 4}), Disruption("advisory", "Nedre", {4})
+    for it in (both, one):
+        night.publish(it, "boil_water", it.houses)
+    alerts_to(night, 0)
+
+    night.end_by_notice(both)
+
+    [alert] = alerts_to(night, 0)
+    assert "Kokevarselet gjelder fortsatt: Nedre" in alert
+
+
+def test_a_report_that_is_moved_out_of_the_area_extends_the_notice(life, monkeypatch):
+    night = Night(life, monkeypatch)
+    it = announced_burst(night, 0, "Nedre")
+    place = {"address": "Øvre 2", **position(5)}
+
+    night.call(WriteDownReport(reference=it.incident, place=place, description="Brudd", severity=2))
+
+    assert night.call(GetIncident(reference=it.incident)).is_unannounced
+    it.name, it.houses = "Nedre, Øvre", near(0, 5)
+    night.warn(it)
+    night.check_subscribers()
+
+
+def test_an_extension_does_not_name_a_street_that_has_its_own_notice(life, monkeypatch):
+    night = Night(life, monkeypatch)
+    first, second = announced_burst(night, 0, "Nedre"), announced_burst(night, 5, "Øvre")
+    night.call(JoinIncidents(reference=second.incident, into=first.incident))
+    night.report(first, 3, "Midtre")
+
+    draft = night.call(notices.DraftIncidentNotice(reference=first.incident))
+
+    assert draft.area == "Nedre, Midtre"
+
+
+def test_an_outage_follows_the_split_report_that_still_has_no_water(life, monkeypatch):
+    night, both = Night(life, monkeypatch), Disruption("closure", "Nedre, Øvre", near(0, 5))
+    wet, dry = night.report(both, 0, "Nedre"), night.report(both, 5, "Øvre")
+    night.step(both, "shut_off")
+    night.warn(both)
+    night.follow(both, "water_back", {0}, area="Nedre", extent="part")  # a part of its circle
+
+    night.call(PartIncident(reference=dry.reference))
+
+    listed = [(x.area, x.incident) for x in night.call(notices.ListOutages()).items]
+    assert listed == [("Øvre", dry.reference)]
+    assert not night.call(GetIncident(reference=wet.reference)).is_water_off

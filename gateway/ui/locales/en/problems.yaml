@@ -31,6 +31,7 @@ field:
   reports_without_position: "These reports have no position on the map: {places}. Their neighbours are alerted only if the area covers them."
   reports_outside: "These reports are outside the area: {places}. Their neighbours will not be alerted."
   drawn_as_part: You have drawn only a part of the area. Choose “No, only a part”, or remove the drawing.
+  named_not_drawn: "You have added {areas} to the name, but not extended the drawing. Residents there are alerted only if the drawing covers them."
   covers_ended_part: "The notice includes a part where it has ended: {areas}. If you publish, it applies there again, and the residents are alerted. Otherwise, remove the part from the name and the drawing."
   drawn_outside: The drawing is outside the area that the notice applies to. Draw over the part where it has ended.
   draw_the_part: Draw only the part of the area that this applies to.

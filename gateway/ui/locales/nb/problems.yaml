@@ -31,6 +31,7 @@ field:
   reports_without_position: "Vi vet ikke hvor disse meldingene er på kartet: {places}. Naboene deres får varsel bare hvis området dekker dem."
   reports_outside: "Disse meldingene ligger utenfor området: {places}. Naboene deres får ikke varsel."
   drawn_as_part: Du har tegnet bare en del av området. Velg «Nei, bare en del», eller fjern tegningen.
+  named_not_drawn: "Du har lagt {areas} til navnet, men ikke utvidet tegningen. Beboerne der får varsel bare hvis tegningen dekker dem."
   covers_ended_part: "Meldingen tar med en del der den er avsluttet: {areas}. Publiserer du, gjelder den der igjen, og beboerne får nytt varsel. Hvis ikke, tar du delen ut av navnet og tegningen."
   drawn_outside: Tegningen ligger utenfor området som meldingen gjelder. Tegn over den delen der det er over.
   draw_the_part: Tegn bare den delen av området som det gjelder.

@@ -31,6 +31,7 @@ field:
   reports_without_position: "Vi veit ikkje kvar desse meldingane er på kartet: {places}. Naboane deira får varsel berre om området dekkjer dei."
   reports_outside: "Desse meldingane ligg utanfor området: {places}. Naboane deira får ikkje varsel."
   drawn_as_part: Du har teikna berre ein del av området. Vel «Nei, berre ein del», eller fjern teikninga.
+  named_not_drawn: "Du har lagt {areas} til namnet, men ikkje utvida teikninga. Bebuarane der får varsel berre dersom teikninga dekkjer dei."
   covers_ended_part: "Meldinga tek med ein del der ho er avslutta: {areas}. Publiserer du, gjeld ho der igjen, og bebuarane får nytt varsel. Viss ikkje, tek du delen ut av namnet og teikninga."
   drawn_outside: Teikninga ligg utanfor området som meldinga gjeld. Teikn over den delen der det er over.
   draw_the_part: Teikn berre den delen av området som det gjeld.

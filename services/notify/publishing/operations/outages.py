@@ -93,7 +93,8 @@ def _extension(
         draft.follows, draft.correction = latest.notice_id, True
     if not draft.writer_id:
         known = latest.area.casefold()
-        streets = [x for x in water.streets_of(session, incident) if x.casefold() not in known]
+        own = water.streets_in(water.reports_of(session, outage))
+        streets = [each for each in own if each.casefold() not in known]
         name = ", ".join([latest.area, *streets])[: water.MAX_NAME_LENGTH]
         state = store.state_of(session, outage.id)
         extended = state.with_shapes([*state.shapes, *water.circles(unwarned)])

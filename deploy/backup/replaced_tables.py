@@ -59,6 +59,7 @@ CHANGES: dict[str, dict[str, str]] = {
         **dict.fromkeys(("totp", "passkey", "recovery_code"), _OF_CHANGED_PERSON),
         **dict.fromkeys(("ansattporten_link", "provider_account"), _OF_CHANGED_PERSON),
         "login_session": "ended_at IS NULL AND idle_until > %(since)s",
+        **dict.fromkeys(("password_reset", "address_change"), _ALL),
         "firm_at_utility": f"firm_id IN {_audited('firm')}",
         "qualification": _since("decided_at"),
         "invitation": _since("sent_at", "withdrawn_at", "accepted_at"),

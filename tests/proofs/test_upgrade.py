@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import shutil
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -76,11 +76,12 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             if before.stored.staff_cases:
                 upgrade_modules.assert_meters_are_whole(clients)
                 upgrade_modules.assert_the_firm_gets_its_own_mail(clients)
+            worked_on = changed_since(clients, before) if has_backups else set()
         testbed.stop()
 
         later = waiting.queued.case_id
         if has_backups:
-            assert_backup_restores(testbed, backups, ROOT, before, later)
+            assert_backup_restores(testbed, backups, ROOT, without(before, worked_on), later)
         if is_latest and FULL_PROOF:
             assert_backup_restores(testbed, backups, old, before, later)
 
@@ -119,12 +120,26 @@ def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:
     return data.read_back(clients, stored) | modules
 
 
+def changed_since(clients: data.Users, before: Before) -> set[str]:
+    """Return the responses that later work has changed. A restore leaves its marks on those."""
+    now, removed = read_back(clients, before.stored), names_since(LAST_WITHOUT_REMOVALS)
+    found = {
+        x for x, old in before.responses.items() if any(data.differences(old, now[x], removed))
+    }
+    assert len(found) < len(now) / 3, found
+    return found
+
+
+def without(before: Before, names: set[str]) -> Before:
+    return replace(before, responses={x: y for x, y in before.responses.items() if x not in names})
+
+
 def assert_opens_whole(system: Description, before: Before) -> None:
     """Assert that responses, files and audit entries are unchanged, using pre-upgrade sessions."""
     with data.users(system, before.cookies) as clients:
         responses = read_back(clients, before.stored)
         changed = data.differences(before.responses, responses, names_since(LAST_WITHOUT_REMOVALS))
-        assert "\n".join(changed) == ""
+        assert not (listed := "\n".join(changed)), listed
         views = responses["firm /saved-views"]["items"]
         assert [x["filters"]["waiting_on"] for x in views if x["name"] == "Hos oss"] == ["firm"]
         audit_log = data.audit_log(clients["administrator"])
@@ -179,5 +194,7 @@ def assert_backup_restores(
     assert_opens_whole(testbed.here, before)
     with data.users(testbed.here, before.cookies) as clients:
         assert clients["firm"].refused("GET", f"/cases/{later}")[0] == 404
+        deficient = clients["firm"].get(f"/cases/{before.stored.cases['deficient']}")
+        assert deficient["status"] != "supplemented"
         data.received(clients["firm"])
     testbed.stop()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from sqlalchemy import delete, select, update
 
 from services.chassis.db.restoring import Restoring, copy
@@ -9,10 +11,11 @@ from services.identity.api_keys.store import is_active
 from services.identity.login.model.factors import MobileChange, PasswordReset
 from services.identity.login.model.sessions import LoginAttempt, LoginSession, OneTimeCode
 from services.identity.model.firms import AddressChange, ApiKey, FirmAtUtility, Utility
-from services.identity.model.people import Invitation
+from services.identity.model.people import Invitation, Person
 from services.identity.secret_links.model import Screen
 
-_USED_ONCE = (LoginAttempt, OneTimeCode, PasswordReset, MobileChange, AddressChange)
+_MAILED: tuple[Any, ...] = (PasswordReset, AddressChange)
+_USED_ONCE = (LoginAttempt, OneTimeCode, MobileChange, *_MAILED)
 
 
 def end_logins(restoring: Restoring) -> None:
@@ -27,9 +30,18 @@ def end_logins(restoring: Restoring) -> None:
     session.execute(update(LoginSession).where(*ended).values(ended_at=now))
     for model in _USED_ONCE:
         session.execute(delete(model))
+    for newer_link in (x for model in _MAILED for x in restoring.newer(model)):
+        if restoring.restore.is_complete and _has_owner(restoring, newer_link):
+            session.add(newer_link)
     for newer, utility in restoring.compare(Utility):
         if utility:
             copy(newer, utility, "chosen_two_factor", "chosen_remember_days")
+
+
+def _has_owner(restoring: Restoring, link: PasswordReset | AddressChange) -> bool:
+    if isinstance(link, PasswordReset):
+        return restoring.work.session.get(Person, link.person_id) is not None
+    return restoring.work.session.get(FirmAtUtility, (link.firm_id, link.utility)) is not None
 
 
 def end_invitations(restoring: Restoring) -> None:

@@ -267,7 +267,8 @@ class Night:
         it.houses -= self.taken_by(report, it)
         it.ended &= it.houses
         it.reports.remove(report)
-        it.name = ", ".join(each for each in it.name.split(", ") if each != report.street)
+        if report.house not in [each.house for each in it.reports]:  # or else the area remains
+            it.name = ", ".join(each for each in it.name.split(", ") if each != report.street)
         self.call(PartIncident(reference=report.reference))
         [notice] = self.call(GetIncident(reference=report.reference)).notices
         part.matter = notice.notice_id

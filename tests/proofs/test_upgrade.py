@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import shutil
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -64,6 +64,10 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
         assert_opens_whole(testbed.here, before)
         with data.users(testbed.here) as clients:
             upgrade_events.assert_handled(testbed.here, clients, waiting)
+        later = waiting.queued.case_id
+        if has_backups:  # before further work, whose loss a restore would note on its cases
+            assert_backup_restores(testbed, backups, ROOT, before, later)
+        with data.users(testbed.here) as clients:
             assert_journals_are_complete(clients["caseworker"], before.stored)
             assert_work_continues(clients, before.stored)
             if before.stored.format == 4:
@@ -76,12 +80,6 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             if before.stored.staff_cases:
                 upgrade_modules.assert_meters_are_whole(clients)
                 upgrade_modules.assert_the_firm_gets_its_own_mail(clients)
-            worked_on = changed_since(clients, before) if has_backups else set()
-        testbed.stop()
-
-        later = waiting.queued.case_id
-        if has_backups:
-            assert_backup_restores(testbed, backups, ROOT, without(before, worked_on), later)
         if is_latest and FULL_PROOF:
             assert_backup_restores(testbed, backups, old, before, later)
 
@@ -118,20 +116,6 @@ def settled(read: Callable[[], dict[str, Any]]) -> dict[str, Any]:
 def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:
     modules = upgrade_modules.read_back(clients, stored) if stored.owner_page else {}
     return data.read_back(clients, stored) | modules
-
-
-def changed_since(clients: data.Users, before: Before) -> set[str]:
-    """Return the responses that later work has changed. A restore leaves its marks on those."""
-    now, removed = read_back(clients, before.stored), names_since(LAST_WITHOUT_REMOVALS)
-    found = {
-        x for x, old in before.responses.items() if any(data.differences(old, now[x], removed))
-    }
-    assert len(found) < len(now) / 3, found
-    return found
-
-
-def without(before: Before, names: set[str]) -> Before:
-    return replace(before, responses={x: y for x, y in before.responses.items() if x not in names})
 
 
 def assert_opens_whole(system: Description, before: Before) -> None:
@@ -187,6 +171,7 @@ def assert_backup_restores(
     testbed: Testbed, backups: Path, release: Path, before: Before, later: str
 ) -> None:
     """Assert that `release` can restore the old backup, which lacks the case with id `later`."""
+    testbed.stop()
     # The sandbox's message log is not backed up, and an old release cannot read a newer one.
     shutil.rmtree(testbed.data.root / "sandbox")
     assert "0 differences" in make("restore", testbed.data, backups, release=release)
@@ -194,7 +179,4 @@ def assert_backup_restores(
     assert_opens_whole(testbed.here, before)
     with data.users(testbed.here, before.cookies) as clients:
         assert clients["firm"].refused("GET", f"/cases/{later}")[0] == 404
-        deficient = clients["firm"].get(f"/cases/{before.stored.cases['deficient']}")
-        assert deficient["status"] != "supplemented"
         data.received(clients["firm"])
-    testbed.stop()

@@ -44,10 +44,12 @@ def test_saving_and_removing_a_rotation_ask_first(new_tab):
     officer.one("#p-0 option:-soup-contains(Birgit)")["selected"] = ""
     officer.submit("", {"line": "first", "begins_on": str(in_days(300))}, form)
     assert "Birgit Bakvakt får vakt fra" in officer.text(f"details[open] {form}")
-    assert "Dagfinn Døgnvakt mister vakt fra" in officer.text(form)
+    assert "Dagfinn Døgnvakt mister alle vaktene" in officer.text(form)
     officer.submit("", {"confirmed": True}, form)
 
     remove = f"form[action$=fjern]:has([name=begins_on][value='{in_days(300)}'])"
     officer.press(within=remove)
-    assert "Birgit Bakvakt mister vakt fra" in officer.text(f"details[open] details[open] {remove}")
+    assert "Birgit Bakvakt mister alle vaktene" in officer.text(
+        f"details[open] details[open] {remove}"
+    )
     assert not officer.submit("", {"confirmed": True}, remove).all(remove)

@@ -73,7 +73,7 @@ roster:
   calendar: Your shifts are included.
 field:
   shift_gained: "{name} gets a shift from {starts} to {ends}. Later shifts may also change."
-  all_shifts_lost: "{name} loses every shift from {starts}."
+  all_shifts_lost: "{name} loses every shift in this rotation from {starts}."
   shift_lost: "{name} loses a shift from {starts} to {ends}. Later shifts may also change."
   shift_unstaffed: "No one will be on call at this tier from {starts}."
   override_mismatch: "{name} covers {starts} to {ends} through a swap or as a stand-in. That still applies, but no longer matches the shift in the rotation."

@@ -73,7 +73,7 @@ roster:
   calendar: Vaktene dine kommer med.
 field:
   shift_gained: "{name} får vakt fra {starts} til {ends}. Senere vakter kan også bli endret."
-  all_shifts_lost: "{name} mister alle vaktene sine fra {starts}."
+  all_shifts_lost: "{name} mister alle vaktene sine i denne turnusen fra {starts}."
   shift_lost: "{name} mister vakt fra {starts} til {ends}. Senere vakter kan også bli endret."
   shift_unstaffed: "Ingen har denne vakten fra {starts}."
   override_mismatch: "{name} har byttet til seg vakten eller er vikar fra {starts} til {ends}. Det gjelder fortsatt, men passer ikke lenger med vakten i turnusen."

@@ -73,7 +73,7 @@ roster:
   calendar: Vaktene dine kjem med.
 field:
   shift_gained: "{name} får vakt frå {starts} til {ends}. Seinare vakter kan òg bli endra."
-  all_shifts_lost: "{name} mistar alle vaktene sine frå {starts}."
+  all_shifts_lost: "{name} mistar alle vaktene sine i denne turnusen frå {starts}."
   shift_lost: "{name} mistar vakt frå {starts} til {ends}. Seinare vakter kan òg bli endra."
   shift_unstaffed: "Ingen har denne vakta frå {starts}."
   override_mismatch: "{name} har bytt til seg vakta eller er vikar frå {starts} til {ends}. Det gjeld framleis, men passar ikkje lenger med vakta i turnusen."

@@ -172,8 +172,8 @@ def assert_backup_restores(
 ) -> None:
     """Assert that `release` can restore the old backup, which lacks the case with id `later`."""
     testbed.stop()
-    # The sandbox's message log is not backed up, and an old release cannot read a newer one.
-    shutil.rmtree(testbed.data.root / "sandbox")
+    if release != ROOT:  # an old release cannot read the sandbox's newer message log
+        shutil.rmtree(testbed.data.root / "sandbox")
     assert "0 differences" in make("restore", testbed.data, backups, release=release)
     testbed.start(release)
     assert_opens_whole(testbed.here, before)

@@ -110,4 +110,5 @@ def test_login_code_does_not_read_the_start_date() -> None:
         "services/identity/model/firms.py",
         "services/identity/utilities/operations.py",
         "services/identity/people/views.py",
+        "services/identity/restores/access.py",  # only carries the choice over
     }
